@@ -1,5 +1,6 @@
 package io.lograft.schema;
 
+import io.lograft.schema.model.Steps;
 import io.lograft.proto.v1.SchemaCompatibility;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +23,21 @@ public final class Compatibility {
 
     /** Why a schema may not follow a version at this level; empty if it may. */
     public static List<String> problems(SchemaCompatibility level, Resolved schema, Resolved old, int version) {
+        return problems(level, schema, old, version, Steps.UNINTERRUPTED);
+    }
+
+    /** @param checkpoint runs often, and may throw to stop the comparison */
+    public static List<String> problems(
+            SchemaCompatibility level, Resolved schema, Resolved old, int version, Runnable checkpoint) {
         String name = name(level);
         List<String> problems = new ArrayList<>();
         if (name.startsWith("FULL") || name.startsWith("BACKWARD")) {
-            schema.problemsReading(old)
+            schema.problemsReading(old, checkpoint)
                     .forEach(
                             problem -> problems.add("reading version " + version + " with the new schema, " + problem));
         }
         if (name.startsWith("FULL") || name.startsWith("FORWARD")) {
-            old.problemsReading(schema)
+            old.problemsReading(schema, checkpoint)
                     .forEach(
                             problem -> problems.add("reading the new schema with version " + version + ", " + problem));
         }

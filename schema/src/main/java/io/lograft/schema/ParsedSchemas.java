@@ -9,11 +9,6 @@ import java.util.function.Supplier;
 
 /** Keeps the schemas of one source that were used last, parsed. An ID never changes its meaning, so none goes stale. Thread-safe. */
 public final class ParsedSchemas {
-    /** A parsed schema takes up to this many times the size of its text. */
-    private static final int BYTES_PER_TEXT_BYTE = 30;
-
-    private static final int BYTES_MIN = 4 << 10;
-
     private final SchemaSource source;
     private final long bytesMax;
 
@@ -46,18 +41,14 @@ public final class ParsedSchemas {
         Resolved parsed = Resolved.of(lookup.get().getSchema(), source);
         synchronized (this) {
             if (cache.putIfAbsent(key, parsed) == null) {
-                bytes += weight(parsed);
+                bytes += parsed.heapBytes();
             }
             for (Iterator<Resolved> oldest = cache.values().iterator();
                     bytes > bytesMax && cache.size() > 1;
                     oldest.remove()) {
-                bytes -= weight(oldest.next());
+                bytes -= oldest.next().heapBytes();
             }
         }
         return parsed;
-    }
-
-    private static long weight(Resolved schema) {
-        return BYTES_MIN + (long) BYTES_PER_TEXT_BYTE * schema.textBytes();
     }
 }

@@ -44,7 +44,7 @@ public final class PlainJson {
     /** A schema for records of this type. Throws {@code LograftException} if the language cannot express it. */
     public static Schema schema(SchemaType language, DataType type) {
         String text = switch (language) {
-            case SCHEMA_TYPE_PROTOBUF -> ProtoGenerator.text(type);
+            case SCHEMA_TYPE_PROTOBUF -> ProtoGenerator.text(type, List.of());
             case SCHEMA_TYPE_JSON -> JsonSchemaGenerator.text(type);
             default -> AvroGenerator.text(type);
         };

@@ -1,5 +1,11 @@
 package io.lograft.schema;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import io.lograft.schema.model.Reading;
+import io.lograft.schema.model.Source;
+import io.lograft.schema.model.Steps;
+import io.lograft.schema.model.RecordMismatch;
 import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
@@ -28,62 +34,95 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/**
- * A schema that is parsed with its references.
- *
- * @param references with version numbers instead of -1
- * @param referencedIds the ID of each reference
- * @param textBytes the size of its text and of all that it references
- */
-public record Resolved(
-        ParsedSchema parsed, List<SchemaReference> references, List<Integer> referencedIds, int textBytes) {
-    private static final int REFERENCES_MAX = 500;
-    private static final int TEXTS_BYTES_MAX = 2 * Limits.SCHEMA_BYTES_MAX;
+/** A schema that is parsed with its references. Thread-safe. */
+public final class Resolved {
+    private final ParsedSchema parsed;
+    private final List<SchemaReference> references;
+    private final List<Integer> referencedIds;
+    private final long heapBytes;
+
+    /** Why it has only the former reading, if so. */
+    private final @Nullable String obsolete;
+
+    private Resolved(References closure, SchemaType type, Reading reading, @Nullable String obsolete) {
+        this.parsed = withinStack(() -> parse(type, closure, reading));
+        this.references = List.copyOf(closure.direct());
+        this.referencedIds = List.copyOf(closure.ids());
+        this.heapBytes = parsed.heapBytes();
+        this.obsolete = obsolete;
+    }
 
     /** Throws {@link ErrorCode#INVALID_SCHEMA}, or what the source throws for another reason than a missing version. */
     public static Resolved of(Schema schema, VersionSource source) {
+        try {
+            return of(schema, source, Reading.CURRENT, null);
+        } catch (LograftException refused) {
+            if (refused.code() != ErrorCode.INVALID_SCHEMA || schema.getReferencesCount() == 0) {
+                throw refused;
+            }
+            // A stored schema may depend on one reference that hides another.
+            return former(schema, source, refused.getMessage()).orElseThrow(() -> refused);
+        }
+    }
+
+    /** The schema as release 0.2.0 read it; empty if that release refused it. */
+    public static Optional<Resolved> former(Schema schema, VersionSource source) {
+        return former(schema, source, null);
+    }
+
+    private static Optional<Resolved> former(Schema schema, VersionSource source, @Nullable String obsolete) {
+        try {
+            return Optional.of(of(schema, source, Reading.FORMER, obsolete));
+        } catch (LograftException refused) {
+            if (refused.code() != ErrorCode.INVALID_SCHEMA) {
+                throw refused;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Resolved of(Schema schema, VersionSource source, Reading reading, @Nullable String obsolete) {
         int bytes = schema.getSerializedSize();
         if (bytes > Limits.SCHEMA_BYTES_MAX) {
             throw Limits.invalid("the schema has " + bytes + " bytes, and at most " + Limits.SCHEMA_BYTES_MAX
                     + " are allowed; split it with references");
         }
-        Closure closure = new Closure(source, typeOf(schema), bytes);
-        List<SchemaReference> references = new ArrayList<>();
-        List<Integer> ids = new ArrayList<>();
-        for (SchemaReference reference : schema.getReferencesList()) {
-            if (closure.found.containsKey(reference.getName())) {
-                throw Limits.invalid(
-                        "two references have the name " + Values.shown(reference.getName()) + "; remove one");
-            }
-            SchemaVersion version = closure.find(reference);
-            references.add(SchemaReference.newBuilder()
-                    .setName(reference.getName())
-                    .setSubject(reference.getSubject())
-                    .setVersion(version.getVersion())
-                    .build());
-            ids.add(version.getRegistered().getId());
-        }
-        references.forEach(closure::visit);
-        return new Resolved(
-                withinStack(() -> parse(closure.type, schema.getText(), closure.texts)),
-                references,
-                ids,
-                closure.bytes);
+        return new Resolved(new References(schema, source, reading), typeOf(schema), reading, obsolete);
+    }
+
+    public ParsedSchema parsed() {
+        return parsed;
+    }
+
+    /** With version numbers instead of -1. */
+    public List<SchemaReference> references() {
+        return references;
+    }
+
+    /** The ID of each reference. */
+    public List<Integer> referencedIds() {
+        return referencedIds;
+    }
+
+    /** As {@link ParsedSchema#heapBytes}. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     public static SchemaType typeOf(Schema schema) {
         return schema.getTypeValue() == 0 ? SchemaType.SCHEMA_TYPE_AVRO : schema.getType();
     }
 
-    private static ParsedSchema parse(SchemaType type, String text, Map<String, String> referenced) {
+    private static ParsedSchema parse(SchemaType type, References closure, Reading reading) {
+        String text = closure.root().text();
         if (text.isBlank() && type != SchemaType.SCHEMA_TYPE_PROTOBUF) {
             throw Limits.invalid("the schema is empty");
         }
         return switch (type) {
             case SCHEMA_TYPE_AVRO, SCHEMA_TYPE_UNSPECIFIED ->
-                new AvroSchema(text, new LinkedHashSet<>(referenced.values()));
-            case SCHEMA_TYPE_PROTOBUF -> new ProtobufSchema(text, referenced);
-            case SCHEMA_TYPE_JSON -> new JsonSchema(text, referenced);
+                new AvroSchema(text, closure.inOrder().stream().map(Source::text).distinct().toList());
+            case SCHEMA_TYPE_PROTOBUF -> new ProtobufSchema(closure.root(), reading);
+            case SCHEMA_TYPE_JSON -> new JsonSchema(closure.root());
             case UNRECOGNIZED ->
                 throw Limits.invalid("the schema's type is unknown; use Avro, Protobuf or JSON Schema");
         };
@@ -126,6 +165,9 @@ public record Resolved(
 
     /** Throws for mistakes that only a new schema is refused for. */
     public void checkNew() {
+        if (obsolete != null) {
+            throw Limits.invalid(obsolete + "; the schema and its references may name different versions of one schema");
+        }
         withinStack(() -> {
             parsed.checkNew();
             return parsed;
@@ -134,62 +176,18 @@ public record Resolved(
 
     /** Why this schema cannot read all records of the writer's; empty if it can. */
     public List<Incompatibility> problemsReading(Resolved writer) {
+        return problemsReading(writer, Steps.UNINTERRUPTED);
+    }
+
+    /** @param checkpoint runs often, and may throw to stop the comparison */
+    public List<Incompatibility> problemsReading(Resolved writer, Runnable checkpoint) {
         if (parsed.type() != writer.parsed.type()) {
             return List.of(new Incompatibility("", "SCHEMA_TYPE_CHANGED", "the schemas are in different languages"));
         }
-        return withinStack(() -> parsed.problemsReading(writer.parsed));
-    }
-
-    /** All that a schema references, also indirectly. Of two references with one name, the nearer one counts. */
-    private static final class Closure {
-        final VersionSource source;
-        final SchemaType type;
-        final Map<String, SchemaVersion> found = new HashMap<>();
-        final Set<String> visited = new HashSet<>();
-        final Map<String, String> texts = new LinkedHashMap<>();
-        int bytes;
-
-        Closure(VersionSource source, SchemaType type, int bytes) {
-            this.source = source;
-            this.type = type;
-            this.bytes = bytes;
-        }
-
-        SchemaVersion find(SchemaReference reference) {
-            SchemaVersion version = found.get(reference.getName());
-            if (version != null) {
-                return version;
-            }
-            try {
-                version = source.version(reference.getSubject(), reference.getVersion());
-            } catch (LograftException failure) {
-                boolean missing = failure.code() == ErrorCode.UNKNOWN_SUBJECT
-                        || failure.code() == ErrorCode.UNKNOWN_SCHEMA_VERSION;
-                throw missing
-                        ? Limits.invalid("the reference " + Values.shown(reference.getName()) + " is invalid: "
-                                + failure.getMessage())
-                        : failure;
-            }
-            Schema schema = version.getRegistered().getSchema();
-            if (typeOf(schema) != type) {
-                throw Limits.invalid(
-                        "the reference " + Values.shown(reference.getName()) + " is a schema in another language");
-            }
-            found.put(reference.getName(), version);
-            bytes += schema.getSerializedSize();
-            if (found.size() > REFERENCES_MAX || bytes > TEXTS_BYTES_MAX) {
-                throw Limits.invalid("the schema and what it references have more than " + REFERENCES_MAX + " parts or "
-                        + TEXTS_BYTES_MAX + " bytes; reference fewer schemas");
-            }
-            return version;
-        }
-
-        void visit(SchemaReference reference) {
-            if (visited.add(reference.getName())) {
-                Schema schema = find(reference).getRegistered().getSchema();
-                schema.getReferencesList().forEach(this::visit);
-                texts.put(reference.getName(), schema.getText());
-            }
+        try {
+            return withinStack(() -> parsed.problemsReading(writer.parsed, Steps.forComparison(checkpoint)));
+        } catch (RecordMismatch undecided) {
+            return List.of(new Incompatibility("", "UNDECIDED", String.valueOf(undecided.getMessage())));
         }
     }
 }

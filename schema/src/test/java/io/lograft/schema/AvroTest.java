@@ -1,5 +1,6 @@
 package io.lograft.schema;
 
+import java.util.List;
 import static io.lograft.schema.TestSchemas.assertFails;
 import static io.lograft.schema.TestSchemas.avro;
 import static io.lograft.schema.TestSchemas.pick;
@@ -58,6 +59,23 @@ class AvroTest {
         """)
     void aValueSurvivesTheRoundTrip(String type, String value) {
         assertEquals("{'f':" + value + "}", roundTrip(field(type), "{'f':" + value + "}"));
+    }
+
+    @Test
+    void aFileMayHaveCommentsAndAByteOrderMark() {
+        assertEquals(
+                "{\"type\":\"int\"}",
+                avro("\uFEFF/* Licence */\r\n{'type': // why\r\n 'int'} // end").parsed().text());
+    }
+
+    @Test
+    void anIntegerMayBeWrittenWithAZeroFraction() {
+        assertEquals("[1,1000,null]", roundTrip(avro("{'type':'array','items':['null','long']}"), "[1.0,1e3,null]"));
+        assertEquals("{'double':1.0}", roundTrip(avro("['long','double']"), "1.0"));
+        assertEquals("{'long':1}", roundTrip(avro("['string','long']"), "1.0"));
+        for (String unfit : List.of("1.5", "1e19", "1e999999999", "1e-999999999")) {
+            assertFails("expected long", () -> roundTrip(avro("'long'"), unfit));
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.lograft.schema;
 
+import java.nio.charset.StandardCharsets;
 import static io.lograft.schema.TestSchemas.assertFails;
 import static io.lograft.schema.TestSchemas.json;
 import static io.lograft.schema.TestSchemas.pick;
@@ -72,8 +73,43 @@ class JsonSchemaTest {
         assertFails("too many steps", () -> roundTrip(doubling, "[".repeat(60) + "]".repeat(60)));
         assertThrows(RecordMismatch.class, () -> roundTrip(json("{'$ref':'#'}"), "1"));
         assertFails("does not match", () -> roundTrip(json("{'pattern':'^(a+)+$'}"), "'" + "a".repeat(100) + "b'"));
-        assertFails("cannot be checked", () -> roundTrip(json("{'pattern':'((a{999}){999}){999}'}"), "'a'"));
-        assertFails("cannot be checked", () -> roundTrip(json("{'pattern':'(?=a)'}"), "'a'"));
+        assertFails("does not match", () -> roundTrip(json("{'pattern':'((a{999}){999}){999}'}"), "'a'"));
+        assertEquals("'a'", roundTrip(json("{'pattern':'(?=a)'}"), "'a'"));
+    }
+
+    @Test
+    void theBudgetIsForTheWholeRecord() {
+        Resolved slow = json("{'items':{'pattern':'^(?:(a+)+\\\\1b|a*)$'}}");
+        String text = "'" + "a".repeat(7) + "'";
+        assertEquals("[" + text + "]", roundTrip(slow, "[" + text + "]"));
+        assertFails("too many steps", () -> roundTrip(slow, "[" + (text.replace("a'", "aaa'") + ",").repeat(100) + "1]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'items':{'type':'string'}}", "{'items':[{'pattern':'^a*$'}]}", "{'uniqueItems':true}"})
+    void aCheckpointStopsTheCheckWithinARecord(String schema) {
+        byte[] record = TestSchemas.quoted("['" + "a".repeat(10_000) + "'" + ",''".repeat(1_000) + "]")
+                .getBytes(StandardCharsets.UTF_8);
+        assertThrows(IllegalStateException.class, () -> type(json(schema)).validate(ByteBuffer.wrap(record), () -> {
+            throw new IllegalStateException();
+        }));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {'properties':{'a':{'pattern':'a++'}}}                            | the pattern 'a++'
+        {'items':{'patternProperties':{'(':{}}}}                          | the pattern '('
+        {'properties':{'a':{'anyOf':[{'not':{'$ref':'#/properties/a'}}]}}} | leads back to itself
+        """)
+    void whatCannotBeEnforcedIsRefusedWhenItIsNew(String schema, String message) {
+        assertFails(message, json(schema)::checkNew);
+    }
+
+    @Test
+    void numbersAreEqualByValueAtAnyDepth() {
+        assertEquals("[1.0]", roundTrip(json("{'const':[1]}"), "[1.0]"));
+        assertEquals("{'a':1}", roundTrip(json("{'enum':[{'a':1.0}]}"), "{'a':1}"));
+        assertFails("unique", () -> roundTrip(json("{'uniqueItems':true}"), "[[1],[1.0]]"));
     }
 
     @ParameterizedTest
@@ -103,8 +139,8 @@ class JsonSchemaTest {
         int checked = 0;
         for (int round = Integer.getInteger("lograft.schema.rounds", 4_000); round > 0; round--) {
             long shared = random.nextLong();
-            Resolved writer = json(randomSchema(new Mutating(shared, random), 2));
-            Resolved reader = json(randomSchema(new Mutating(shared, random), 2));
+            Resolved writer = json(randomDocument(new Mutating(shared, random)));
+            Resolved reader = json(randomDocument(new Mutating(shared, random)));
             assertEquals("", verdict(writer, json(writer.parsed().text())));
             if (reader.fingerprint().equals(writer.fingerprint())
                     || !reader.problemsReading(writer).isEmpty()) {
@@ -132,6 +168,13 @@ class JsonSchemaTest {
         }
     }
 
+    private static String randomDocument(Random random) {
+        String draft = pick(random, "draft-07", "draft/2019-09", "draft/2020-12");
+        String keywords = randomSchema(random, 2).substring(1);
+        return "{'$schema':'https://json-schema.org/" + draft + "/schema',"
+                + (draft.endsWith("12") ? keywords.replace("'items':[", "'prefixItems':[") : keywords);
+    }
+
     private static String randomSchema(Random random, int depth) {
         Map<String, String> keywords = new TreeMap<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
@@ -150,6 +193,10 @@ class JsonSchemaTest {
                             "oneOf",
                             "not",
                             "dependencies",
+                            "if",
+                            "contains",
+                            "unevaluatedProperties",
+                            "unevaluatedItems",
                             "propertyNames")
                     : pick(
                             random,
@@ -194,7 +241,8 @@ class JsonSchemaTest {
                                     + "}";
                         case "allOf", "anyOf", "oneOf" -> "[" + child.get() + "," + child.get() + "]";
                         case "items" -> random.nextBoolean() ? child.get() : "[" + child.get() + "]";
-                        case "additionalProperties", "additionalItems", "not", "propertyNames" -> child.get();
+                        case "if" -> child.get() + ",'" + pick(random, "then", "else") + "':" + child.get();
+                        case "additionalProperties", "additionalItems", "not", "propertyNames", "contains", "unevaluatedProperties", "unevaluatedItems" -> child.get();
                         default -> pick(random, "1", "2");
                     });
         }

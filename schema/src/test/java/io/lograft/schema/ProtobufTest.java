@@ -156,7 +156,7 @@ class ProtobufTest {
         message M { int32 a = 1 [(nope) = 1]; }              | the option 'nope'
         message M { int32 a }                                | 1:
         enum E { A = 1; }                                    | must be 0
-        syntax = 'proto2'; message M { optional group G = 1 {} } | group
+        message M { optional group G = 1 {} }                | 1:
         """)
     void aMistakeIsNamed(String schema, String message) {
         assertFails(message, () -> proto(schema));

@@ -1,5 +1,6 @@
 package io.lograft.connect.converter;
 
+import io.lograft.schema.SubjectSchemas;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
@@ -211,26 +212,30 @@ public abstract class RegistryConverter implements Converter, Versioned {
     }
 
     private Writer writer(String topic, DataType source) {
-        var made = PlainJson.schema(language, source);
-        RecordType own = Resolved.of(made, registry).parsed().recordType(List.of());
+        String name = recordType(PlainJson.schema(language, source)).name();
         if (!strategy.equals(TOPIC_NAME)
-                && (source.kind() != Kind.STRUCT || own.name().isEmpty())) {
+                && (source.kind() != Kind.STRUCT || name.isEmpty())) {
             throw new DataException(
                     "a record for " + topic + " has no name, which " + strategy + " needs; use " + TOPIC_NAME);
         }
         String subject = strategy.equals(TOPIC_NAME)
                 ? topic + (key ? "-key" : "-value")
-                : (strategy.startsWith("Topic") ? topic + "-" : "") + own.name();
+                : (strategy.startsWith("Topic") ? topic + "-" : "") + name;
         if (usesLatest) {
             int id = registry.version(subject, -1).getRegistered().getId();
             return new Writer(source, id, parsed.byId(id).parsed().recordType(List.of()));
         }
+        var made = SubjectSchemas.next(language, source, subject, registry);
         return new Writer(
                 source,
                 registers
                         ? registry.register(subject, made)
                         : registry.lookup(subject, made).getRegistered().getId(),
-                own);
+                recordType(made));
+    }
+
+    private RecordType recordType(io.lograft.proto.v1.Schema schema) {
+        return Resolved.of(schema, registry).parsed().recordType(List.of());
     }
 
     @Override

@@ -28,14 +28,14 @@ final class AvroReader {
     private final @Nullable JsonGenerator json;
     private final Steps steps;
 
-    private AvroReader(ByteBuffer payload, @Nullable JsonGenerator json) {
+    private AvroReader(ByteBuffer payload, @Nullable JsonGenerator json, Runnable checkpoint) {
         this.in = payload.slice().order(ByteOrder.LITTLE_ENDIAN);
         this.json = json;
-        this.steps = new Steps(payload.remaining());
+        this.steps = Steps.forRecord(payload.remaining(), checkpoint);
     }
 
-    static void read(Schema schema, ByteBuffer payload, @Nullable JsonGenerator json) {
-        AvroReader reader = new AvroReader(payload, json);
+    static void read(Schema schema, ByteBuffer payload, @Nullable JsonGenerator json, Runnable checkpoint) {
+        AvroReader reader = new AvroReader(payload, json, checkpoint);
         try {
             // Confluent's serializers write a schema of plain bytes without a length.
             if (schema.getType() == Schema.Type.BYTES) {

@@ -1,5 +1,6 @@
 package io.lograft.schema.avro;
 
+import io.lograft.schema.model.Steps;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.Incompatibility;
 import java.util.ArrayList;
@@ -29,15 +30,20 @@ final class AvroResolution {
     private final List<Incompatibility> problems = new ArrayList<>();
     private final Set<List<String>> compared = new HashSet<>();
 
-    private AvroResolution() {}
+    private final Steps steps;
 
-    static List<Incompatibility> problems(Schema reader, Schema writer) {
-        AvroResolution resolution = new AvroResolution();
+    private AvroResolution(Steps steps) {
+        this.steps = steps;
+    }
+
+    static List<Incompatibility> problems(Schema reader, Schema writer, Steps steps) {
+        AvroResolution resolution = new AvroResolution(steps);
         resolution.compare(reader, writer, "");
         return resolution.problems;
     }
 
     private void compare(Schema reader, Schema writer, String path) {
+        steps.take();
         if (writer.isUnion()) {
             writer.getTypes().forEach(branch -> compare(reader, branch, path));
         } else if (reader.isUnion()) {
@@ -61,10 +67,13 @@ final class AvroResolution {
     }
 
     /** An exact match goes first, as in Avro's readers. */
-    private static Optional<Schema> branch(Schema union, Schema writer) {
+    private Optional<Schema> branch(Schema union, Schema writer) {
+        Integer exact = union.getIndexNamed(writer.getFullName());
+        if (exact != null && union.getTypes().get(exact).getType() == writer.getType()) {
+            return Optional.of(union.getTypes().get(exact));
+        }
+        steps.takeSmall(4L * union.getTypes().size());
         List<Predicate<Schema>> matches = List.of(
-                branch -> branch.getType() == writer.getType()
-                        && branch.getFullName().equals(writer.getFullName()),
                 branch -> branch.getType() == writer.getType()
                         && isNamed(branch)
                         && (branch.getAliases().contains(writer.getFullName())

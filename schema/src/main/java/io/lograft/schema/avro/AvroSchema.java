@@ -1,5 +1,6 @@
 package io.lograft.schema.avro;
 
+import io.lograft.schema.model.Steps;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.model.DataType;
@@ -27,6 +28,9 @@ public final class AvroSchema implements ParsedSchema, RecordType {
                     key -> KEYS.contains(key) ? KEYS.indexOf(key) : KEYS.size())
             .thenComparing(Comparator.naturalOrder());
 
+    private static final long BYTES_MIN = 4 << 10;
+    private static final long BYTES_PER_CHAR = 30;
+
     private final String text;
     private final List<String> referenced;
     private final Schema schema;
@@ -34,7 +38,7 @@ public final class AvroSchema implements ParsedSchema, RecordType {
 
     /** {@code referenced} are the texts of its references, each after those that it uses. */
     public AvroSchema(String text, Collection<String> referenced) {
-        this.text = JsonText.schema(text).toString();
+        this.text = JsonText.commentedSchema(text).toString();
         this.referenced = List.copyOf(referenced);
         this.schema = parse(false);
     }
@@ -60,6 +64,11 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     }
 
     @Override
+    public long heapBytes() {
+        return BYTES_MIN + BYTES_PER_CHAR * (text.length() + referenced.stream().mapToLong(String::length).sum());
+    }
+
+    @Override
     public SchemaType type() {
         return SchemaType.SCHEMA_TYPE_AVRO;
     }
@@ -80,8 +89,8 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     }
 
     @Override
-    public List<Incompatibility> problemsReading(ParsedSchema writer) {
-        return AvroResolution.problems(schema, ((AvroSchema) writer).schema);
+    public List<Incompatibility> problemsReading(ParsedSchema writer, Steps steps) {
+        return AvroResolution.problems(schema, ((AvroSchema) writer).schema, steps);
     }
 
     @Override
@@ -95,8 +104,8 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     }
 
     @Override
-    public void validate(ByteBuffer payload) {
-        AvroReader.read(schema, payload, null);
+    public void validate(ByteBuffer payload, Runnable checkpoint) {
+        AvroReader.read(schema, payload, null, checkpoint);
     }
 
     @Override
@@ -117,7 +126,7 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     static String toJson(Schema schema, ByteBuffer payload) {
         RecordText line = new RecordText(payload.remaining());
         try (JsonGenerator json = JsonText.MAPPER.createGenerator(line)) {
-            AvroReader.read(schema, payload, json);
+            AvroReader.read(schema, payload, json, Steps.UNINTERRUPTED);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

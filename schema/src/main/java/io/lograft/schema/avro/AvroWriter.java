@@ -31,7 +31,11 @@ final class AvroWriter {
     private final BinaryEncoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
     private final Steps steps;
 
-    private AvroWriter(Steps steps) {
+    /** Whether a number such as 1.0 counts as an integer. */
+    private final boolean lenient;
+
+    private AvroWriter(Steps steps, boolean lenient) {
+        this.lenient = lenient;
         this.steps = steps;
     }
 
@@ -39,7 +43,7 @@ final class AvroWriter {
         if (schema.getType() == Schema.Type.BYTES) {
             return binary(schema, value);
         }
-        AvroWriter writer = new AvroWriter(new Steps(value.toString().length()));
+        AvroWriter writer = new AvroWriter(Steps.forRecord(value.toString().length(), Steps.UNINTERRUPTED), true);
         try {
             writer.value(schema, value);
         } catch (IOException impossible) {
@@ -154,23 +158,26 @@ final class AvroWriter {
                     Map.entry(named, value.iterator().next()));
         }
         RecordMismatch first = null;
-        for (Map.Entry<Integer, JsonNode> attempt : attempts) {
-            AvroWriter branch = new AvroWriter(steps);
+        // A branch that takes 1.0 as it is goes before one that takes it as an integer.
+        int strict = lenient && attempts.size() > 1 ? attempts.size() : 0;
+        for (int i = 0; i < strict + attempts.size(); i++) {
+            Map.Entry<Integer, JsonNode> attempt = attempts.get(i % attempts.size());
+            AvroWriter branch = new AvroWriter(steps, lenient && i >= strict);
             try {
                 branch.value(branches.get(attempt.getKey()), attempt.getValue());
                 out.writeIndex(attempt.getKey());
                 branch.bytes.writeTo(bytes);
                 return;
             } catch (RecordMismatch mismatch) {
-                first = first == null ? mismatch : first;
+                first = i == strict ? mismatch : first;
             }
         }
         throw first != null && (named != null || attempts.size() == 1) ? first : mismatch(schema, value);
     }
 
-    private static long integer(Schema schema, JsonNode value) {
+    private long integer(Schema schema, JsonNode value) {
         OptionalLong number = value.isTextual() ? AvroTimes.parse(schema, value.textValue()) : OptionalLong.empty();
-        if (value.isIntegralNumber() && value.canConvertToLong()) {
+        if (value.canConvertToLong() && (lenient ? value.canConvertToExactIntegral() : value.isIntegralNumber())) {
             number = OptionalLong.of(value.longValue());
         }
         require(

@@ -1,202 +1,123 @@
 package io.lograft.schema.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SpecificationVersion;
-import io.lograft.base.text.Values;
-import io.lograft.schema.model.JsonText;
-import io.lograft.schema.model.Limits;
-import io.lograft.schema.model.RecordMismatch;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import io.lograft.schema.model.Source;
+import io.lograft.schema.pattern.EcmaPattern;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * A schema and its references as one document, in which every {@code $ref} is a local pointer. So the validator has nothing to
- * load, and a schema cannot name a URL or a file.
- */
+/** A schema and its references, with the target of every {@code $ref}. Nothing is ever loaded from a URL or a file. Thread-safe. */
 final class Bundle {
-    private static final String DEFINITIONS = "#/definitions/";
-    private static final URI UNNAMED = URI.create("https://schema.invalid/");
-    private static final Set<String> SCHEMA_MAPS =
-            Set.of("properties", "patternProperties", "definitions", "$defs", "dependencies", "dependentSchemas");
-    private static final Set<String> SCHEMAS = Set.of(
-            "additionalProperties",
-            "additionalItems",
-            "items",
-            "prefixItems",
-            "contains",
-            "propertyNames",
-            "not",
-            "if",
-            "then",
-            "else",
-            "allOf",
-            "anyOf",
-            "oneOf",
-            "unevaluatedItems",
-            "unevaluatedProperties");
+    private static final long BYTES_PER_CONTAINER = 500;
+    private static final long BYTES_PER_MEMBER = 300;
+    private static final long BYTES_PER_VALUE = 200;
+    private static final long BYTES_PER_CHAR = 6;
+    private static final long BYTES_PER_PATTERN_CHAR = 100;
 
-    private final SpecificationVersion draft;
-    private final ObjectNode document = JsonText.MAPPER.createObjectNode();
-    private final List<JsonNode> targets = new ArrayList<>();
-    private final Map<String, JsonNode> named = new HashMap<>();
-    private final IdentityHashMap<JsonNode, URI> bases = new IdentityHashMap<>();
-    private final Deque<ObjectNode> referring = new ArrayDeque<>();
+    private final JsonNode root;
+    private final long heapBytes;
+    private final IdentityHashMap<JsonNode, JsonNode> targets = new IdentityHashMap<>();
 
-    Bundle(String text, Map<String, String> referenced) {
-        JsonNode root = read(text);
-        String declared = root.path("$schema").asText();
-        this.draft = Stream.of(SpecificationVersion.values())
-                .filter(version -> declared.contains(version.getDialectId().replaceAll("https?://|#", "")))
-                .findFirst()
-                .orElse(SpecificationVersion.DRAFT_7);
-        named.put(UNNAMED.toString(), root);
-        index(root, UNNAMED);
-        referenced.forEach((name, source) -> {
-            JsonNode other = read(source);
-            URI base = resolve(bases.getOrDefault(root, UNNAMED), name);
-            named.put(name, other);
-            named.putIfAbsent(base.toString(), other);
-            index(other, base);
-        });
-        IdentityHashMap<JsonNode, Integer> numbers = new IdentityHashMap<>();
-        numbers.put(root, 0);
-        targets.add(root);
-        while (!referring.isEmpty()) {
-            ObjectNode node = referring.pop();
-            JsonNode target = find(node);
-            if (numbers.putIfAbsent(target, targets.size()) == null) {
-                targets.add(target);
+    /** Of the root, of all targets, and of subschemas that name one. */
+    private final IdentityHashMap<JsonNode, SpecificationVersion> drafts = new IdentityHashMap<>();
+
+    private final Map<String, EcmaPattern> patterns = new ConcurrentHashMap<>();
+
+    /** The documents that are in use, each parsed once. */
+    private static final class Documents {
+        final Map<Source, Document> parsed = new HashMap<>();
+        final List<Document> all = new ArrayList<>();
+
+        Document of(Source source) {
+            return parsed.computeIfAbsent(source, unparsed -> {
+                all.add(new Document(
+                        source,
+                        all.isEmpty()
+                                ? SpecificationVersion.DRAFT_7
+                                : all.get(0).draft(all.get(0).root()),
+                        this::of));
+                return all.get(all.size() - 1);
+            });
+        }
+    }
+
+    Bundle(Source source) {
+        Documents documents = new Documents();
+        Document first = documents.of(source);
+        root = first.root();
+        drafts.put(root, first.draft(root));
+        Map<Document, Integer> resolved = new HashMap<>();
+        List<Document> open = new ArrayList<>(List.of(first));
+        while (!open.isEmpty()) {
+            Document document = open.remove(open.size() - 1);
+            for (int i = resolved.getOrDefault(document, 0);
+                    i < document.referring().size();
+                    i++) {
+                ObjectNode node = document.referring().get(i);
+                Document.Place target = document.target(node);
+                targets.put(node, target.json);
+                drafts.put(target.json, target.document.draft(target.json));
+                open.add(target.document);
             }
-            node.put("$ref", DEFINITIONS + numbers.get(target));
+            resolved.put(document, document.referring().size());
         }
-        ObjectNode definitions = document.put("$ref", DEFINITIONS + 0).putObject("definitions");
-        targets.forEach(target -> definitions.set(Integer.toString(definitions.size()), target));
+        heapBytes = documents.all.stream()
+                .mapToLong(document -> heapBytes(document.root(), ""))
+                .sum();
     }
 
-    static JsonNode read(String text) {
-        JsonNode schema = readRecord(text);
-        if (!schema.isObject() && !schema.isBoolean()) {
-            throw Limits.invalid("a JSON Schema is an object or a boolean, but this is " + JsonText.shown(schema));
-        }
-        return schema;
+    /** With the validators and the patterns that are built from it when records are checked. */
+    long heapBytes() {
+        return heapBytes;
     }
 
-    static JsonNode readRecord(String text) {
-        try {
-            return JsonText.MAPPER.readValue(text, JsonNode.class);
-        } catch (JsonProcessingException malformed) {
-            throw new RecordMismatch("it is " + JsonText.problem(malformed));
+    private static long heapBytes(JsonNode value, String key) {
+        if (value.isValueNode()) {
+            return BYTES_PER_VALUE + (key.equals("pattern") ? BYTES_PER_PATTERN_CHAR : BYTES_PER_CHAR) * value.asText().length();
         }
+        long perNameChar = key.equals("patternProperties") ? BYTES_PER_PATTERN_CHAR : BYTES_PER_CHAR;
+        return BYTES_PER_CONTAINER
+                + (value.isArray()
+                        ? value.valueStream().mapToLong(element -> heapBytes(element, "")).sum()
+                        : value.propertyStream()
+                                .mapToLong(member -> BYTES_PER_MEMBER
+                                        + perNameChar * member.getKey().length()
+                                        + heapBytes(member.getValue(), member.getKey()))
+                                .sum());
     }
 
-    private void index(JsonNode schema, URI outer) {
-        if (!(schema instanceof ObjectNode node) || bases.containsKey(node)) {
-            return;
-        }
-        String idKey = draft == SpecificationVersion.DRAFT_4 ? "id" : "$id";
-        String id = node.path(idKey).asText();
-        URI base = id.isEmpty() || id.startsWith("#") ? outer : resolve(outer, id.replaceFirst("#.*", ""));
-        bases.put(node, base);
-        named.putIfAbsent(base + (id.startsWith("#") ? id : ""), node);
-        if (node.has("$anchor")) {
-            named.putIfAbsent(base + "#" + node.get("$anchor").asText(), node);
-        }
-        if (node.has("$dynamicRef") || node.has("$recursiveRef")) {
-            throw Limits.invalid("$dynamicRef and $recursiveRef are not supported; use $ref");
-        }
-        node.remove(List.of("id", "$id", "$anchor", "$schema"));
-        if (node.has("$ref")) {
-            referring.add(node);
-        }
-        for (Map.Entry<String, JsonNode> keyword : node.properties()) {
-            children(keyword.getKey(), keyword.getValue()).forEach(child -> index(child, base));
-        }
+    Node root() {
+        return new Node(root, this, SpecificationVersion.DRAFT_7);
     }
 
-    static boolean holdsSchemas(String keyword) {
-        return SCHEMAS.contains(keyword) || SCHEMA_MAPS.contains(keyword);
-    }
-
-    static boolean holdsNamedSchemas(String keyword) {
-        return SCHEMA_MAPS.contains(keyword);
-    }
-
-    private static Iterable<JsonNode> children(String keyword, JsonNode value) {
-        if (!holdsSchemas(keyword)) {
-            return List.of();
+    /** A resource within another may name its own draft. */
+    SpecificationVersion draft(JsonNode schema, SpecificationVersion enclosing) {
+        SpecificationVersion known = drafts.get(schema);
+        if (known != null) {
+            return known;
         }
-        return value.isArray() || holdsNamedSchemas(keyword) ? value : List.of(value);
-    }
-
-    private JsonNode find(ObjectNode node) {
-        String reference = node.get("$ref").asText();
-        String[] parts = (reference + "#").split("#", -1);
-        URI base = Objects.requireNonNull(bases.get(node));
-        JsonNode resource = named.getOrDefault(
-                parts[0], named.get((parts[0].isEmpty() ? base : resolve(base, parts[0])).toString()));
-        if (resource == null) {
-            throw Limits.invalid("the schema refers to " + Values.shown(parts[0])
-                    + ", and nothing is ever downloaded; register that schema, and add a reference of that name");
-        }
-        URI resourceBase = bases.getOrDefault(resource, base);
-        JsonNode target = parts[1].isEmpty() || parts[1].startsWith("/")
-                ? resource.at(decoded(parts[1]))
-                : named.get(resourceBase + "#" + parts[1]);
-        if (target == null || (!target.isObject() && !target.isBoolean())) {
-            throw Limits.invalid("the $ref " + Values.shown(reference) + " points to no schema; correct it");
-        }
-        index(target, resourceBase);
-        return target;
-    }
-
-    private static String decoded(String pointer) {
-        try {
-            return URLDecoder.decode(pointer.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException notEncoded) {
-            return pointer;
-        }
-    }
-
-    private static URI resolve(URI base, String name) {
-        try {
-            return base.resolve(name);
-        } catch (IllegalArgumentException notAUri) {
-            return base.resolve(URLEncoder.encode(name, StandardCharsets.UTF_8));
-        }
-    }
-
-    SpecificationVersion draft() {
-        return draft;
-    }
-
-    /** Before draft 2019-09, the keywords beside a {@code $ref} are ignored. */
-    boolean isOnlyReference(JsonNode node) {
-        return node.has("$ref") && draft.getOrder() < SpecificationVersion.DRAFT_2019_09.getOrder();
-    }
-
-    JsonNode document() {
-        return document;
-    }
-
-    JsonNode root() {
-        return targets.get(0);
+        return schema.has("$schema") && schema.has(enclosing == SpecificationVersion.DRAFT_4 ? "id" : "$id")
+                ? Document.draftOf(schema).orElse(enclosing)
+                : enclosing;
     }
 
     JsonNode target(JsonNode node) {
-        return targets.get(Integer.parseInt(node.path("$ref").asText().substring(DEFINITIONS.length())));
+        return Objects.requireNonNull(targets.get(node));
+    }
+
+    boolean isTarget(JsonNode schema) {
+        return drafts.containsKey(schema);
+    }
+
+    /** One of its own patterns. Throws {@code LograftException} if that is invalid. */
+    EcmaPattern pattern(String source) {
+        return patterns.computeIfAbsent(source, EcmaPattern::new);
     }
 }

@@ -1,73 +1,70 @@
 package io.lograft.schema.json;
 
-import java.util.HashSet;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.SpecificationVersion;
+import io.lograft.schema.model.Steps;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Says whether two subschemas have the same assertions, apart from annotations and the names of their references. */
 final class Equivalence {
-    private static final Set<String> ASSERTIONS = Set.of(
-            "type",
-            "enum",
-            "const",
-            "minimum",
-            "maximum",
-            "exclusiveMinimum",
-            "exclusiveMaximum",
-            "multipleOf",
-            "minLength",
-            "maxLength",
-            "pattern",
-            "minItems",
-            "maxItems",
-            "uniqueItems",
-            "minContains",
-            "maxContains",
-            "minProperties",
-            "maxProperties",
-            "required",
-            "dependentRequired",
-            "$ref");
+    private final Steps steps;
+    private final Proofs<String> proofs;
 
-    private final Runnable step;
-    private final Set<List<Node>> assumed = new HashSet<>();
-
-    private Equivalence(Runnable step) {
-        this.step = step;
+    Equivalence(Steps steps) {
+        this.steps = steps;
+        this.proofs = new Proofs<>(steps);
     }
 
-    static boolean of(Node left, Node right, Runnable step) {
-        return new Equivalence(step).same(left, right);
-    }
-
-    static boolean in(List<String> keywords, Node left, Node right, Runnable step) {
-        Equivalence equivalence = new Equivalence(step);
-        return keywords.stream().allMatch(keyword -> equivalence.same(keyword, left, right));
-    }
-
-    private boolean same(Node left, Node right) {
-        step.run();
+    boolean of(Node left, Node right) {
+        steps.take();
         if (left.json().isArray() || right.json().isArray()) {
             return left.json().isArray() == right.json().isArray()
                     && left.json().size() == right.json().size()
                     && IntStream.range(0, left.json().size())
-                            .allMatch(i -> same(
+                            .allMatch(i -> of(
                                     left.with(left.json().get(i)),
                                     right.with(right.json().get(i))));
         }
         if (!left.json().isObject() || !right.json().isObject()) {
             return left.json().equals(right.json());
         }
-        return !assumed.add(List.of(left, right))
-                || Stream.concat(left.json().propertyStream(), right.json().propertyStream())
-                        .map(Map.Entry::getKey)
-                        .distinct()
-                        .filter(keyword -> !keyword.equals("definitions") && !keyword.equals("$defs"))
-                        .filter(keyword -> ASSERTIONS.contains(keyword) || Bundle.holdsSchemas(keyword))
-                        .allMatch(keyword -> same(keyword, left, right));
+        // Most subschemas are leaves, which are cheaper to compare than to remember.
+        return (isLeaf(left) ? difference(left, right) : proofs.of(List.of(left, right), () -> difference(left, right)))
+                .isEmpty();
+    }
+
+    private static boolean isLeaf(Node schema) {
+        return schema.json()
+                .propertyStream()
+                .noneMatch(keyword -> keyword.getValue().isContainerNode()
+                        || keyword.getKey().equals("$ref"));
+    }
+
+    boolean in(List<String> keywords, Node left, Node right) {
+        return keywords.stream().allMatch(keyword -> same(keyword, left, right));
+    }
+
+    /** The first keyword that differs. Those without subschemas go first, because they are cheap. */
+    private List<String> difference(Node left, Node right) {
+        steps.takeSmall(left.json().size() + (long) right.json().size());
+        List<String> keywords = Stream.concat(
+                        left.json().propertyStream(), right.json().propertyStream())
+                .map(Map.Entry::getKey)
+                .filter(Keywords::asserts)
+                .distinct()
+                .toList();
+        for (boolean nested : List.of(false, true)) {
+            for (String keyword : keywords) {
+                if (nested == (Keywords.holdsSchemas(keyword) || keyword.equals("$ref"))
+                        && !same(keyword, left, right)) {
+                    return List.of(keyword);
+                }
+            }
+        }
+        return List.of();
     }
 
     private boolean same(String keyword, Node left, Node right) {
@@ -75,17 +72,29 @@ final class Equivalence {
             return left.has(keyword) == right.has(keyword);
         }
         if (keyword.equals("$ref")) {
-            return same(left.target().orElseThrow(), right.target().orElseThrow());
+            return of(left.target().orElseThrow(), right.target().orElseThrow());
         }
-        if (Bundle.holdsNamedSchemas(keyword)) {
-            Map<String, Node> others = right.named(keyword);
-            return left.get(keyword).size() == others.size()
-                    && left.named(keyword).entrySet().stream()
-                            .allMatch(own -> Stream.ofNullable(others.get(own.getKey()))
-                                    .anyMatch(other -> same(own.getValue(), other)));
+        JsonNode own = left.get(keyword);
+        JsonNode other = right.get(keyword);
+        if (Keywords.holdsNamedSchemas(keyword)) {
+            return own.size() == other.size()
+                    && own.propertyStream()
+                            .allMatch(named -> of(left.with(named.getValue()), right.with(other.path(named.getKey()))));
         }
-        return Bundle.holdsSchemas(keyword)
-                ? same(left.child(keyword), right.child(keyword))
-                : Node.same(left.get(keyword), right.get(keyword));
+        if (Keywords.holdsSchemas(keyword)) {
+            // Only since 2020-12 are the elements that match contains evaluated.
+            return (!keyword.equals("contains") || isNewest(left) == isNewest(right))
+                    && of(left.with(own), right.with(other));
+        }
+        if (own.size() != other.size()) {
+            return false;
+        }
+        String text = Canonical.of(own);
+        steps.takeSmall(text.length());
+        return text.equals(Canonical.of(other));
+    }
+
+    private static boolean isNewest(Node schema) {
+        return schema.draft() == SpecificationVersion.DRAFT_2020_12;
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.schema.json;
 
+import io.lograft.schema.model.Source;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionContext;
@@ -32,70 +33,32 @@ import org.jspecify.annotations.Nullable;
 
 /** A JSON Schema. Formats are annotations, and are not checked. */
 public final class JsonSchema implements ParsedSchema, RecordType {
-    private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
-            .formatAssertionsEnabled(false)
-            .preloadSchema(false)
-            .locale(Locale.ROOT)
-            .regularExpressionFactory(JsonSchema::pattern)
-            .build();
+    private static final long BYTES_MIN = 8 << 10;
 
-    /** These come from the validator's own jar. */
-    private static final Map<SpecificationVersion, Schema> META_SCHEMAS = new ConcurrentHashMap<>();
-
-    private final JsonNode tree;
+    private final String text;
     private final Bundle bundle;
-    private final Schema validator;
+    private volatile @Nullable Validation validation;
     private volatile @Nullable DataType dataType;
 
-    /** {@code referenced} maps the documents of references to their texts. */
-    public JsonSchema(String text, Map<String, String> referenced) {
-        this.tree = JsonText.schema(text);
-        this.bundle = new Bundle(text, referenced);
-        try {
-            this.validator = SchemaRegistry.withDefaultDialect(
-                            bundle.draft(),
-                            registry -> registry.schemaRegistryConfig(CONFIG)
-                                    .schemaLoader(loader -> loader.allow(iri -> false)))
-                    .getSchema(bundle.document());
-        } catch (RuntimeException malformed) {
-            throw Limits.invalid("the JSON Schema is invalid: " + Limits.detail(malformed.getMessage()));
-        }
-    }
-
-    /** The validator logs exceptions other than its own. */
-    private static RegularExpression pattern(String regex) {
-        SafePattern pattern = new SafePattern(regex);
-        return value -> {
-            try {
-                return pattern.find(value);
-            } catch (RecordMismatch unchecked) {
-                throw new SchemaException(unchecked);
-            }
-        };
-    }
-
-    /** The root of the schema, in which {@link #target} resolves every reference. */
-    public JsonNode root() {
-        return bundle.root();
-    }
-
-    /** What a node's {@code $ref} points to. */
-    public JsonNode target(JsonNode node) {
-        return bundle.target(node);
+    public JsonSchema(Source source) {
+        this.text = JsonText.schema(source.text()).toString();
+        this.bundle = new Bundle(source);
     }
 
     @Override
     public void checkNew() {
-        Schema meta = META_SCHEMAS.computeIfAbsent(
-                bundle.draft(),
-                draft -> SchemaRegistry.withDefaultDialect(draft, registry -> registry.schemaRegistryConfig(CONFIG))
-                        .getSchema(SchemaLocation.of(draft.getDialectId())));
         try {
-            String text = text();
-            validate(meta, Bundle.read(text), text.length());
+            Validation.ofMetaSchema(bundle.root().draft())
+                    .check(bundle.root().json(), Steps.forRecord(text.length(), Steps.UNINTERRUPTED));
         } catch (RecordMismatch mismatch) {
             throw Limits.invalid("the JSON Schema is invalid: " + mismatch.getMessage());
         }
+        Enforceable.check(bundle);
+    }
+
+    @Override
+    public long heapBytes() {
+        return BYTES_MIN + 2L * text.length() + bundle.heapBytes();
     }
 
     @Override
@@ -105,17 +68,17 @@ public final class JsonSchema implements ParsedSchema, RecordType {
 
     @Override
     public String text() {
-        return tree.toString();
+        return text;
     }
 
     @Override
     public String normalized() {
-        return JsonText.sorted(tree, Comparator.naturalOrder()).toString();
+        return JsonText.sorted(JsonText.schema(text), Comparator.naturalOrder()).toString();
     }
 
     @Override
-    public List<Incompatibility> problemsReading(ParsedSchema writer) {
-        return Inclusion.problems(bundle, ((JsonSchema) writer).bundle);
+    public List<Incompatibility> problemsReading(ParsedSchema writer, Steps steps) {
+        return Inclusion.problems(bundle, ((JsonSchema) writer).bundle, steps);
     }
 
     @Override
@@ -125,12 +88,19 @@ public final class JsonSchema implements ParsedSchema, RecordType {
 
     @Override
     public String name() {
-        return tree.path("title").asText();
+        return bundle.root().json().path("title").asText();
     }
 
     @Override
-    public void validate(ByteBuffer payload) {
-        validate(validator, Bundle.readRecord(text(payload)), payload.remaining());
+    public void validate(ByteBuffer payload, Runnable checkpoint) {
+        Validation known = validation;
+        if (known == null) {
+            known = Validation.of(bundle);
+            validation = known;
+        }
+        known.check(
+                JsonText.inexact(text(payload), problem -> new RecordMismatch("it is " + problem)),
+                Steps.forRecord(payload.remaining(), checkpoint));
     }
 
     private static String text(ByteBuffer payload) {
@@ -142,46 +112,6 @@ public final class JsonSchema implements ParsedSchema, RecordType {
         } catch (CharacterCodingException malformed) {
             throw new RecordMismatch("it is not valid UTF-8");
         }
-    }
-
-    private static void validate(Schema schema, JsonNode value, int bytes) {
-        Steps steps = new Steps(bytes);
-        ExecutionContext context =
-                new ExecutionContext(schema.createExecutionContext().getExecutionConfig()) {
-                    @Override
-                    public void evaluationPathAddLast(String keyword) {
-                        steps.take();
-                        super.evaluationPathAddLast(keyword);
-                    }
-                };
-        // Otherwise each element of a large array would add an error.
-        context.setFailFast(true);
-        try {
-            schema.validate(context, value);
-        } catch (FailFastAssertionException failed) {
-            throw mismatch(failed.getError());
-        } catch (RecordMismatch exhausted) {
-            throw exhausted;
-        } catch (RuntimeException | StackOverflowError unusable) {
-            throw unusable.getCause() instanceof RecordMismatch mismatch
-                    ? mismatch
-                    : new RecordMismatch("the schema cannot be applied to it: " + Limits.detail(unusable.toString()));
-        }
-        if (!context.getErrors().isEmpty()) {
-            throw mismatch(context.getErrors().get(0));
-        }
-    }
-
-    private static RecordMismatch mismatch(Error error) {
-        RecordMismatch mismatch = new RecordMismatch(Limits.detail(error.getMessage()));
-        if (error.getProperty() != null) {
-            mismatch.in(error.getProperty());
-        }
-        for (int i = error.getInstanceLocation().getNameCount() - 1; i >= 0; i--) {
-            Object step = error.getInstanceLocation().getElement(i);
-            mismatch = step instanceof Number index ? mismatch.in(index.longValue()) : mismatch.in(step.toString());
-        }
-        return mismatch;
     }
 
     @Override

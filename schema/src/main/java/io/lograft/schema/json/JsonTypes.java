@@ -32,7 +32,7 @@ final class JsonTypes {
     private JsonTypes() {}
 
     static DataType of(Bundle bundle) {
-        return new JsonTypes().type(new Node(bundle.root(), bundle), 0);
+        return new JsonTypes().type(bundle.root(), 0);
     }
 
     private DataType type(Node node, int depth) {

@@ -26,10 +26,13 @@ final class Node {
 
     private final JsonNode json;
     private final Bundle bundle;
+    private final SpecificationVersion draft;
 
-    Node(JsonNode json, Bundle bundle) {
+    /** {@code draft} is that of the enclosing schema. */
+    Node(JsonNode json, Bundle bundle, SpecificationVersion draft) {
         this.json = json;
         this.bundle = bundle;
+        this.draft = bundle.draft(json, draft);
     }
 
     JsonNode json() {
@@ -37,7 +40,15 @@ final class Node {
     }
 
     Node with(JsonNode other) {
-        return new Node(other, bundle);
+        return new Node(other, bundle, draft);
+    }
+
+    SpecificationVersion draft() {
+        return draft;
+    }
+
+    Bundle bundle() {
+        return bundle;
     }
 
     boolean isFalse() {
@@ -46,13 +57,16 @@ final class Node {
 
     /** Missing if the schema lacks the keyword, or its draft ignores it. */
     JsonNode get(String keyword) {
-        SpecificationVersion draft = bundle.draft();
-        boolean ignored = (bundle.isOnlyReference(json) && !keyword.equals("$ref"))
+        if (!json.has(keyword)) {
+            return MissingNode.getInstance();
+        }
+        boolean ignored = (Keywords.isOnlyReference(json, draft) && !keyword.equals("$ref"))
                 || switch (keyword) {
                     case "prefixItems" -> draft != SpecificationVersion.DRAFT_2020_12;
                     case "additionalItems" -> draft == SpecificationVersion.DRAFT_2020_12;
                     case "const", "contains", "propertyNames" -> draft == SpecificationVersion.DRAFT_4;
-                    case "if", "then", "else" -> draft.getOrder() < SpecificationVersion.DRAFT_7.getOrder();
+                    case "if", "then", "else" ->
+                        draft.getOrder() < SpecificationVersion.DRAFT_7.getOrder() || !json.has("if");
                     default ->
                         SINCE_2019.contains(keyword)
                                 && draft.getOrder() < SpecificationVersion.DRAFT_2019_09.getOrder();
@@ -82,22 +96,26 @@ final class Node {
         return Stream.concat(target().stream(), children("allOf").stream()).toList();
     }
 
+    /** The subschemas that may apply to the same value, apart from {@code not}. */
+    List<Node> inPlace() {
+        List<Node> applying = new ArrayList<>(parts());
+        applying.addAll(children("anyOf"));
+        applying.addAll(children("oneOf"));
+        Stream.of("if", "then", "else").filter(this::has).map(this::child).forEach(applying::add);
+        applying.addAll(named("dependencies").values());
+        applying.addAll(named("dependentSchemas").values());
+        return applying.stream().filter(schema -> schema.json.isObject()).toList();
+    }
+
     /** The values of {@code const} or {@code enum}. */
     Optional<List<JsonNode>> values() {
         if (!has("const") && !has("enum")) {
             return Optional.empty();
         }
         Stream<JsonNode> listed = has("enum") ? get("enum").valueStream() : Stream.of(get("const"));
-        return Optional.of(listed.filter(value -> !has("const") || same(value, get("const")))
-                .toList());
-    }
-
-    static boolean same(JsonNode left, JsonNode right) {
-        return left.equals(
-                (one, other) -> one.isNumber() && other.isNumber()
-                        ? Scalars.decimal(one).compareTo(Scalars.decimal(other))
-                        : (one.equals(other) ? 0 : 1),
-                right);
+        String only = Canonical.of(get("const"));
+        return Optional.of(
+                listed.filter(value -> !has("const") || Canonical.of(value).equals(only)).toList());
     }
 
     Set<String> required() {
@@ -110,18 +128,9 @@ final class Node {
         return named;
     }
 
-    /** The subschemas that apply to a property. */
-    List<Node> property(String name) {
-        List<Node> applying = new ArrayList<>();
-        if (get("properties").has(name)) {
-            applying.add(with(get("properties").get(name)));
-        }
-        named("patternProperties").forEach((pattern, schema) -> {
-            if (new SafePattern(pattern).find(name)) {
-                applying.add(schema);
-            }
-        });
-        return applying.isEmpty() ? List.of(child("additionalProperties")) : applying;
+    /** Whether it has subschemas for properties that it does not list. */
+    boolean hasWildcard() {
+        return has("additionalProperties") || has("patternProperties") || has("unevaluatedProperties");
     }
 
     /** The number of elements that have subschemas of their own. */

@@ -21,7 +21,7 @@ final class Scalars {
     private Scalars() {}
 
     /** The reader's keywords that not all values of the shape satisfy. */
-    static List<String> narrowed(Node reader, Shape writer) {
+    static List<String> narrowed(Node reader, Shape writer, Lookups lookups) {
         List<String> keywords = switch (writer.kind()) {
             case INTEGER, FRACTION -> List.of("minimum", "maximum", "multipleOf");
             case STRING -> List.of("minLength", "maxLength", "pattern");
@@ -30,19 +30,19 @@ final class Scalars {
             case NULL, BOOLEAN -> List.of();
         };
         return keywords.stream()
-                .filter(keyword -> !holds(keyword, reader, writer))
+                .filter(keyword -> !holds(keyword, reader, writer, lookups))
                 .toList();
     }
 
-    private static boolean holds(String keyword, Node reader, Shape writer) {
+    private static boolean holds(String keyword, Node reader, Shape writer, Lookups lookups) {
         JsonNode wanted = reader.get(keyword);
-        Stream<JsonNode> given = writer.all().stream().map(schema -> schema.get(keyword));
+        Stream<JsonNode> given = writer.having(keyword).stream().map(schema -> schema.get(keyword));
         return switch (keyword) {
             case "pattern" ->
                 !wanted.isTextual()
                         || given.anyMatch(wanted::equals)
                         || writer.value()
-                                .filter(value -> new SafePattern(wanted.asText()).find(value.asText()))
+                                .filter(value -> lookups.matches(reader, wanted.asText(), value.asText()))
                                 .isPresent();
             case "uniqueItems" -> !wanted.booleanValue() || given.anyMatch(JsonNode::booleanValue);
             case "multipleOf" ->
@@ -93,7 +93,7 @@ final class Scalars {
         }
         return Stream.concat(
                 known.map(value -> bound(keyword, value, false)),
-                shape.all().stream().flatMap(schema -> bounds(schema, keyword)));
+                shape.all().flatMap(schema -> bounds(schema, keyword)));
     }
 
     private static BigDecimal measure(JsonNode value) {

@@ -5,88 +5,181 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Some of the values that a writer's schema allows: those of one kind that match all of some subschemas and none of others.
- *
- * @param all only their own keywords count; their references and combinations are resolved into further members
- * @param value the only value, if the writer lists its values
+ * Some of the values that a writer's schema allows: those of one kind that match all of some subschemas and none of others. Only
+ * the members' own keywords count. A union says nothing until the shape is split by it.
  */
-record Shape(Kind kind, List<Node> all, List<Node> none, Optional<JsonNode> value) {
+final class Shape {
+    private final Lookups lookups;
+    private final Kind kind;
+    private final Optional<JsonNode> value;
+    private final List<Layer> layers;
+    private @Nullable List<Node> none;
+
+    /** A member's {@code anyOf} or {@code oneOf}. */
+    record Choice(Node owner, String keyword) {}
+
+    /** What one split has added. */
+    private record Layer(Members members, @Nullable Choice decided, Supplier<List<Node>> excluded) {}
+
+    private Shape(Lookups lookups, Kind kind, Optional<JsonNode> value, List<Layer> layers) {
+        this.lookups = lookups;
+        this.kind = kind;
+        this.value = value;
+        this.layers = layers;
+    }
+
     /** Shapes that cover all values that match all of these schemas. */
-    static List<Shape> of(List<Node> schemas, Runnable step) {
-        List<Shape> shapes = new ArrayList<>();
-        split(schemas, List.of(), List.of(), step, shapes);
-        return shapes;
+    static Stream<Shape> of(List<Node> schemas, Lookups lookups) {
+        Layer layer = new Layer(new Members(schemas, lookups), null, List::of);
+        return Stream.of(Kind.values())
+                .flatMap(kind -> new Shape(lookups, kind, Optional.empty(), List.of()).with(layer));
     }
 
-    private static void split(List<Node> open, List<Node> all, List<Node> none, Runnable step, List<Shape> into) {
-        step.run();
-        if (open.isEmpty()) {
-            addByKind(all, none, step, into);
-            return;
+    /** Shapes that together cover this one. */
+    Stream<Shape> split(Choice choice) {
+        Node owner = choice.owner;
+        List<Node> branches = owner.children(choice.keyword);
+        return branches.stream()
+                .flatMap(branch -> with(
+                        choice,
+                        List.of(branch),
+                        () -> choice.keyword.equals("anyOf")
+                                ? List.of()
+                                : branches.stream()
+                                        .filter(other -> !other.equals(branch))
+                                        .toList()));
+    }
+
+    private Stream<Shape> with(Choice choice, List<Node> schemas, Supplier<List<Node>> excluded) {
+        return with(new Layer(new Members(schemas, lookups), choice, excluded));
+    }
+
+    /** Those of its values that also match these schemas. */
+    Stream<Shape> with(List<Node> schemas) {
+        return with(new Layer(new Members(schemas, lookups), null, List::of));
+    }
+
+    private Stream<Shape> with(Layer layer) {
+        lookups.steps().takeSmall(layers.size() + 2L * layer.members.all().size());
+        if (!layer.members.all().stream().allMatch(kind::fits)) {
+            return Stream.empty();
         }
-        Node next = open.get(0);
-        List<Node> rest = open.subList(1, open.size());
-        if (all.contains(next)) {
-            split(rest, all, none, step, into);
-            return;
+        List<Layer> more = Stream.concat(layers.stream(), Stream.of(layer)).toList();
+        List<Map<String, JsonNode>> lists = layer.members.all().stream()
+                .flatMap(schema -> lookups.values(schema).stream())
+                .sorted(Comparator.comparingInt(Map::size))
+                .toList();
+        if (lists.isEmpty()) {
+            return Stream.of(new Shape(lookups, kind, value, more));
         }
-        List<Node> more = concat(rest, next.parts());
-        List<Node> excluded = next.has("not") ? concat(none, List.of(next.child("not"))) : none;
-        for (List<Node> any : choices(next, "anyOf")) {
-            for (List<Node> one : choices(next, "oneOf")) {
-                List<Node> others = next.children("oneOf").stream()
-                        .filter(branch -> !one.contains(branch))
-                        .toList();
-                others.forEach(other -> step.run());
-                split(concat(more, concat(any, one)), concat(all, List.of(next)), concat(excluded, others), step, into);
+        lookups.steps().takeSmall(value.isPresent() ? 1 : lists.get(0).size());
+        return value.map(Stream::of)
+                .orElseGet(() -> lists.get(0).values().stream())
+                .filter(listed -> Kind.of(listed) == kind
+                        && lists.stream().allMatch(list -> list.containsKey(Canonical.of(listed))))
+                .map(listed -> new Shape(lookups, kind, Optional.of(listed), more));
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    /** The only value, if the writer lists its values. */
+    Optional<JsonNode> value() {
+        return value;
+    }
+
+    /** The schemas by which the shape was last narrowed, and their parts. */
+    Set<Node> added() {
+        return layers.get(layers.size() - 1).members.all();
+    }
+
+    Stream<Node> all() {
+        lookups.steps().takeSmall(layers.stream().mapToLong(layer -> layer.members.all().size()).sum());
+        return layers.stream()
+                .flatMap(layer -> layer.members.all().stream());
+    }
+
+    List<Node> having(String keyword) {
+        List<Node> having = List.of();
+        for (Layer layer : layers) {
+            List<Node> more = layer.members.having(keyword);
+            if (!more.isEmpty()) {
+                lookups.steps().takeSmall(having.size());
+                having = having.isEmpty()
+                        ? more
+                        : Stream.concat(having.stream(), more.stream()).toList();
             }
         }
+        return having;
     }
 
-    private static List<List<Node>> choices(Node schema, String keyword) {
-        return schema.has(keyword)
-                ? schema.children(keyword).stream().map(List::of).toList()
-                : List.of(List.of());
+    /** Whether the shape has not been split by it yet. */
+    boolean isOpen(Choice choice) {
+        return layers.stream().noneMatch(layer -> choice.equals(layer.decided));
     }
 
-    private static void addByKind(List<Node> all, List<Node> none, Runnable step, List<Shape> into) {
-        Optional<List<JsonNode>> values =
-                all.stream().flatMap(schema -> schema.values().stream()).min(Comparator.comparingInt(List::size));
-        for (Kind kind : Kind.values()) {
-            if (all.stream().allMatch(kind::fits)) {
-                values.map(listed -> listed.stream()
-                                .filter(value -> Kind.of(value) == kind)
-                                .map(Optional::of))
-                        .orElse(Stream.of(Optional.empty()))
-                        .forEach(value -> {
-                            step.run();
-                            into.add(new Shape(kind, all, none, value));
-                        });
-            }
+    Optional<Choice> openUnion() {
+        return Stream.of("anyOf", "oneOf")
+                .flatMap(keyword -> having(keyword).stream().map(owner -> new Choice(owner, keyword)))
+                .filter(this::isOpen)
+                .findFirst();
+    }
+
+    /** Schemas that no value matches. */
+    List<Node> none() {
+        if (none == null) {
+            List<Node> excluded = new ArrayList<>();
+            having("not").forEach(schema -> excluded.add(schema.child("not")));
+            layers.forEach(layer -> excluded.addAll(layer.excluded.get()));
+            lookups.steps().takeSmall(excluded.size());
+            none = excluded;
         }
+        return none;
     }
 
-    private static List<Node> concat(List<Node> first, List<Node> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
+    boolean requires(String name) {
+        return value.filter(object -> object.has(name)).isPresent()
+                || layers.stream().anyMatch(layer -> layer.members.required().contains(name));
     }
 
     Set<String> required() {
         Set<String> required = new HashSet<>();
-        all.forEach(schema -> required.addAll(schema.required()));
+        layers.forEach(layer -> required.addAll(layer.members.required()));
         value.ifPresent(object -> object.fieldNames().forEachRemaining(required::add));
+        lookups.steps().takeSmall(required.size());
         return required;
     }
 
+    /** Of the properties that a member lists. */
+    Stream<String> names() {
+        return layers.stream().flatMap(layer -> layer.members.names().stream()).distinct();
+    }
+
     List<Node> property(String name) {
-        return all.stream().flatMap(schema -> schema.property(name).stream()).toList();
+        return layers.stream()
+                .flatMap(layer -> layer.members.property(name))
+                .distinct()
+                .toList();
     }
 
     List<Node> element(int index) {
-        return all.stream().map(schema -> schema.element(index)).toList();
+        return all().map(schema -> schema.element(index))
+                .filter(schema -> !schema.json().isMissingNode())
+                .distinct()
+                .toList();
+    }
+
+    /** The number of elements that have subschemas of their own. */
+    int prefixLength() {
+        return all().mapToInt(Node::prefixLength).max().orElse(0);
     }
 }

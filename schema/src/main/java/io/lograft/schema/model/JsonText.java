@@ -1,5 +1,7 @@
 package io.lograft.schema.model;
 
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -38,16 +40,33 @@ public final class JsonText {
     }
 
     public static JsonNode schema(String text) {
-        return read(text, problem -> Limits.invalid("the schema is " + problem));
+        return read(EXACT.reader(), text, problem -> Limits.invalid("the schema is " + problem));
+    }
+
+    /** Avro's parser allows the comments of Java. */
+    public static JsonNode commentedSchema(String text) {
+        return read(
+                EXACT.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS),
+                text,
+                problem -> Limits.invalid("the schema is " + problem));
+    }
+
+    /** With fractions as doubles. */
+    public static JsonNode inexact(String text, Function<String, RuntimeException> failure) {
+        try {
+            return MAPPER.readValue(text, JsonNode.class);
+        } catch (JsonProcessingException malformed) {
+            throw failure.apply(problem(malformed));
+        }
     }
 
     public static JsonNode record(String text) {
-        return read(text, problem -> new RecordMismatch("it is " + problem));
+        return read(EXACT.reader(), text, problem -> new RecordMismatch("it is " + problem));
     }
 
-    private static JsonNode read(String text, Function<String, RuntimeException> failure) {
+    private static JsonNode read(ObjectReader reader, String text, Function<String, RuntimeException> failure) {
         try {
-            JsonNode tree = EXACT.readTree(text);
+            JsonNode tree = reader.readTree(text);
             if (tree.isMissingNode()) {
                 throw failure.apply("empty");
             }

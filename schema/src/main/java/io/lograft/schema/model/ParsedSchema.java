@@ -14,7 +14,10 @@ public interface ParsedSchema {
     String normalized();
 
     /** Why this schema cannot read all records of another of the same type; empty if it can. */
-    List<Incompatibility> problemsReading(ParsedSchema writer);
+    List<Incompatibility> problemsReading(ParsedSchema writer, Steps steps);
+
+    /** At least the memory that it keeps, also once it has checked records. */
+    long heapBytes();
 
     /** The type of a record with these message indexes, which only Protobuf has. Throws {@link RecordMismatch}. */
     RecordType recordType(List<Integer> indexes);

@@ -14,7 +14,12 @@ public interface RecordType {
     }
 
     /** Checks the remaining bytes, in a time that is proportional to their number. The buffer must have an array. */
-    void validate(ByteBuffer payload);
+    default void validate(ByteBuffer payload) {
+        validate(payload, Steps.UNINTERRUPTED);
+    }
+
+    /** A check that takes more than one pass over the bytes runs the checkpoint often, which may throw to stop it. */
+    void validate(ByteBuffer payload, Runnable checkpoint);
 
     /** One line of JSON. The buffer must have an array. */
     String toJson(ByteBuffer payload);

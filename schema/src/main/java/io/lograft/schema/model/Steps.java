@@ -1,20 +1,66 @@
 package io.lograft.schema.model;
 
-/** Bounds the work on one record. A small schema and a small record can otherwise take exponential time. */
+/**
+ * Bounds the work on one record, or on one comparison. A small schema and a small record can otherwise take exponential time.
+ * Used by one thread.
+ */
 public final class Steps {
+    /** The checkpoint of work that nothing stops. */
+    public static final Runnable UNINTERRUPTED = () -> {};
+
     private static final int FREE = 2_000;
     private static final int PER_BYTE = 64;
+    private static final int COMPARISON = 5_000_000;
 
+    /** A step, such as a keyword, takes as long as this many small ones, such as a character. */
+    private static final int SMALL_PER_STEP = 16;
+
+    private static final int SMALL_PER_CHECKPOINT = 64 * SMALL_PER_STEP;
+
+    private final String tooMany;
+    private final Runnable checkpoint;
     private long left;
+    private long nextCheckpoint;
 
-    public Steps(int recordBytes) {
-        left = FREE + (long) PER_BYTE * recordBytes;
+    private Steps(long steps, String tooMany, Runnable checkpoint) {
+        this.tooMany = tooMany;
+        this.checkpoint = checkpoint;
+        this.left = steps * SMALL_PER_STEP;
+        this.nextCheckpoint = left - SMALL_PER_CHECKPOINT;
+    }
+
+    /** @param checkpoint runs every 64 steps, and may throw to stop the work */
+    public static Steps forRecord(int recordBytes, Runnable checkpoint) {
+        return new Steps(
+                FREE + (long) PER_BYTE * recordBytes,
+                "checking the record takes too many steps for its size; simplify the schema",
+                checkpoint);
+    }
+
+    public static Steps forComparison(Runnable checkpoint) {
+        return new Steps(
+                COMPARISON,
+                "the schemas have too many combinations to compare; simplify them, or use the level NONE",
+                checkpoint);
     }
 
     public void take() {
-        if (--left < 0) {
-            throw new RecordMismatch("checking the record takes too many steps for its size; simplify the schema");
+        takeSmall(SMALL_PER_STEP);
+    }
+
+    public void takeSmall(long count) {
+        left -= count;
+        if (left < 0) {
+            throw exhausted();
         }
+        if (left < nextCheckpoint) {
+            nextCheckpoint = left - SMALL_PER_CHECKPOINT;
+            checkpoint.run();
+        }
+    }
+
+    public RecordMismatch exhausted() {
+        return new RecordMismatch(tooMany);
     }
 
     /** The depth of a child. */

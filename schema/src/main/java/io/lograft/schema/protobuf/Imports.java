@@ -1,5 +1,6 @@
 package io.lograft.schema.protobuf;
 
+import io.lograft.schema.model.Reading;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -100,9 +101,23 @@ final class Imports {
             .collect(Collectors.toUnmodifiableMap(FileDescriptor::getName, file -> file));
 
     private final Map<String, FileDescriptor> files = new HashMap<>(GOOGLE);
+    private final Reading reading;
+
+    Imports(Reading reading) {
+        this.reading = reading;
+    }
+
+    Reading reading() {
+        return reading;
+    }
 
     static boolean isBuiltIn(String name) {
         return GOOGLE.containsKey(name) || CONFLUENT.containsKey(name);
+    }
+
+    /** Whether all schemas use this one instance. */
+    static boolean isShared(FileDescriptor file) {
+        return file.equals(GOOGLE.get(file.getName()));
     }
 
     /** Google's files are never replaced, because they import each other. */
@@ -116,7 +131,7 @@ final class Imports {
         try {
             return FileDescriptor.buildFrom(
                     proto, proto.getDependencyList().stream().map(this::file).toArray(FileDescriptor[]::new));
-        } catch (DescriptorValidationException invalid) {
+        } catch (DescriptorValidationException | IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw Limits.invalid("the Protobuf schema is invalid: " + Limits.detail(invalid.getMessage()));
         }
     }

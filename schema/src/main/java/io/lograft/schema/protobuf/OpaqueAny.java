@@ -46,7 +46,7 @@ final class OpaqueAny {
             return copy.buildPartial();
         }
         message.getAllFields().forEach((field, value) -> {
-            if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 copy.setField(
                         field,
                         value instanceof List<?> list

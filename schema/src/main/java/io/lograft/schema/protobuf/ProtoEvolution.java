@@ -1,5 +1,6 @@
 package io.lograft.schema.protobuf;
 
+import io.lograft.schema.model.Steps;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -37,7 +38,7 @@ final class ProtoEvolution {
 
     private ProtoEvolution() {}
 
-    static List<Incompatibility> problems(FileDescriptor reader, FileDescriptor writer) {
+    static List<Incompatibility> problems(FileDescriptor reader, FileDescriptor writer, Steps steps) {
         if (!reader.getPackage().equals(writer.getPackage())) {
             return List.of(new Incompatibility(
                     "",
@@ -60,6 +61,7 @@ final class ProtoEvolution {
         while (!evolution.open.isEmpty()) {
             List<Descriptor> pair = evolution.open.poll();
             if (evolution.compared.add(pair)) {
+                steps.takeSmall(1L + pair.get(0).getFields().size() + pair.get(1).getFields().size());
                 evolution.compare(pair.get(0), pair.get(1));
             }
         }
@@ -81,6 +83,8 @@ final class ProtoEvolution {
                 compare(read, written);
             }
         }
+        Set<String> oneofs =
+                reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
         for (FieldDescriptor written : writer.getFields()) {
             OneofDescriptor oneof = written.getRealContainingOneof();
             if (reader.findFieldByNumber(written.getNumber()) != null) {
@@ -88,9 +92,7 @@ final class ProtoEvolution {
             }
             if (written.isRequired()) {
                 add(written.getFullName(), "REQUIRED_FIELD_REMOVED", "the writer requires it, and the reader lacks it");
-            } else if (oneof != null
-                    && reader.getRealOneofs().stream()
-                            .anyMatch(own -> own.getName().equals(oneof.getName()))) {
+            } else if (oneof != null && oneofs.contains(oneof.getName())) {
                 add(
                         written.getFullName(),
                         "ONEOF_FIELD_REMOVED",
@@ -129,13 +131,13 @@ final class ProtoEvolution {
                             + ProtoPrinter.type(written));
         } else if (written.isPackable() && !read.isRepeated()) {
             add(path, "FIELD_NUMERIC_LABEL_CHANGED", "a single number cannot read the writer's repeated one");
-        } else if (read.getType() == FieldDescriptor.Type.MESSAGE) {
+        } else if (read.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             open.add(List.of(read.getMessageType(), written.getMessageType()));
         }
     }
 
     private static boolean reads(FieldDescriptor read, FieldDescriptor written) {
-        if (read.getType() == FieldDescriptor.Type.MESSAGE && written.getType() == FieldDescriptor.Type.MESSAGE) {
+        if (read.getJavaType() == FieldDescriptor.JavaType.MESSAGE && written.getType() == read.getType()) {
             return read.isMapField()
                     || written.isMapField()
                     || ProtoPrinter.type(read).equals(ProtoPrinter.type(written));

@@ -1,5 +1,7 @@
 package io.lograft.schema.protobuf;
 
+import java.util.function.BiFunction;
+import io.lograft.schema.model.Reading;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
@@ -46,9 +48,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kotlin.ranges.IntRange;
 
-/** Turns the syntax tree of Wire's parser into the descriptor that protoc would produce. */
+/** Turns the text of a .proto file into the linked descriptor that protoc would produce. */
 final class ProtoFiles {
-    private static final Pattern MAP = Pattern.compile("map<\\s*(\\w+)\\s*,\\s*([\\w.]+)\\s*>");
     private static final Set<String> SCALARS = Set.of(
             "double",
             "float",
@@ -65,33 +66,42 @@ final class ProtoFiles {
             "sfixed64",
             "sint32",
             "sint64");
-    private static final Comparator<Location> IN_FILE =
-            Comparator.comparingInt(Location::getLine).thenComparingInt(Location::getColumn);
 
     private static final String META_FILE = "confluent/meta.proto";
     private static final Pattern META_OPTION =
             Pattern.compile("\\(\\.?confluent\\.(file|message|field|enum|enum_value)_meta\\)");
 
-    private final boolean proto3;
-    private final ProtoOptions options;
+    private static final Pattern UNDERSCORES = Pattern.compile("_+([^_]?)");
 
-    private ProtoFiles(ProtoFileElement file, ProtoOptions options) {
-        this.proto3 = file.getSyntax() == Syntax.PROTO_3;
-        this.options = options;
+    private ProtoFiles() {}
+
+    /** A text that protoc's grammar refuses is read as by Confluent's registry, which is more lenient. */
+    static FileDescriptor parse(String name, String text, Imports imports) {
+        if (imports.reading() == Reading.FORMER) {
+            return parse(name, text, imports, WireSyntax::parse);
+        }
+        try {
+            return parse(name, text, imports, ProtoSyntax::parse);
+        } catch (LograftException refused) {
+            try {
+                return parse(name, text, imports, WireSyntax::parse);
+            } catch (RuntimeException | StackOverflowError alsoRefused) {
+                throw refused;
+            }
+        }
     }
 
-    static FileDescriptor parse(String name, String text, Imports imports) {
-        ProtoFileElement tree;
-        try {
-            tree = ProtoParser.Companion.parse(Location.Companion.get(name.isEmpty() ? "schema" : name), text);
-        } catch (RuntimeException malformed) {
-            throw Limits.invalid("the Protobuf schema is invalid: " + Limits.detail(malformed.getMessage()));
-        }
-        FileDescriptor linked =
-                imports.link(withMeta(new ProtoFiles(tree, ProtoOptions.STANDARD).file(name, tree), text)
-                        .build());
+    /** The first pass links the extensions that the second needs for custom options. */
+    private static FileDescriptor parse(
+            String name,
+            String text,
+            Imports imports,
+            BiFunction<String, ProtoOptions, FileDescriptorProto.Builder> syntax) {
+        FileDescriptor linked = imports.link(withMeta(syntax.apply(text, ProtoOptions.STANDARD), text)
+                .setName(name)
+                .build());
         FileDescriptorProto.Builder file =
-                withMeta(new ProtoFiles(tree, ProtoOptions.of(linked)).file(name, tree), text);
+                withMeta(syntax.apply(text, ProtoOptions.of(linked)), text).setName(name);
         qualify(file.getMessageTypeBuilderList(), linked.getMessageTypes());
         qualifyFields(file.getExtensionBuilderList(), linked.getExtensions());
         linked.getServices()
@@ -121,16 +131,17 @@ final class ProtoFiles {
 
     private static void qualifyFields(List<FieldDescriptorProto.Builder> fields, List<FieldDescriptor> linked) {
         for (FieldDescriptor field : linked) {
-            FieldDescriptorProto.Builder proto =
-                    fields.get(field.getIndex()).setType(field.getType().toProto());
+            FieldDescriptorProto.Builder proto = fields.get(field.getIndex());
             Descriptor owner = field.getContainingType();
             if (owner.isReservedNumber(field.getNumber()) || owner.isReservedName(field.getName())) {
                 throw Limits.invalid(
                         "the field " + Values.shown(field.getFullName()) + " has a reserved number or name");
             }
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                proto.setType(proto.hasType() ? proto.getType() : FieldDescriptorProto.Type.TYPE_MESSAGE);
                 proto.setTypeName("." + field.getMessageType().getFullName());
             } else if (field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+                proto.setType(FieldDescriptorProto.Type.TYPE_ENUM);
                 proto.setTypeName("." + field.getEnumType().getFullName());
             }
             if (field.isExtension()) {
@@ -139,130 +150,20 @@ final class ProtoFiles {
         }
     }
 
-    private FileDescriptorProto.Builder file(String name, ProtoFileElement tree) {
-        FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().setName(name);
-        String scope = Objects.requireNonNullElse(tree.getPackageName(), "");
-        if (!scope.isEmpty()) {
-            file.setPackage(scope);
-        }
-        if (proto3) {
-            file.setSyntax("proto3");
-        }
-        file.addAllDependency(tree.getImports()).addAllDependency(tree.getWeakImports());
-        tree.getPublicImports()
-                .forEach(each ->
-                        file.addPublicDependency(file.getDependencyCount()).addDependency(each));
-        options.merge(tree.getOptions(), scope, file::getOptionsBuilder);
-        for (TypeElement type : tree.getTypes()) {
-            if (type instanceof MessageElement message) {
-                file.addMessageType(message(message, scope, 0));
-            } else {
-                file.addEnumType(enumeration((EnumElement) type, scope));
-            }
-        }
-        // Wire lists the extensions of nested scopes here too.
-        Set<Location> nested = new HashSet<>();
-        collectExtends(tree.getTypes(), nested);
-        file.addAllExtension(extensions(
-                tree.getExtendDeclarations().stream()
-                        .filter(each -> !nested.contains(each.getLocation()))
-                        .toList(),
-                scope));
-        tree.getServices().forEach(service -> service(service, scope, file.addServiceBuilder()));
-        return file;
-    }
-
-    private static void collectExtends(List<TypeElement> types, Set<Location> into) {
-        for (TypeElement type : types) {
-            if (type instanceof MessageElement message) {
-                message.getExtendDeclarations().forEach(each -> into.add(each.getLocation()));
-                collectExtends(message.getNestedTypes(), into);
-            }
-        }
-    }
-
-    private DescriptorProto message(MessageElement tree, String outer, int depth) {
-        String scope = Incompatibility.child(outer, tree.getName());
+    static void checkDepth(int depth) {
         if (depth >= Limits.NESTING_MAX / 4) {
             throw Limits.invalid(
                     "messages are declared more than " + depth + " levels deep; declare them at the top level");
         }
-        if (!tree.getGroups().isEmpty()
-                || tree.getOneOfs().stream()
-                        .anyMatch(oneof -> !oneof.getGroups().isEmpty())) {
-            throw groupIn(scope);
-        }
-        DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(tree.getName());
-        options.merge(tree.getOptions(), scope, message::getOptionsBuilder);
-        // Message indexes count nested messages and map entries in the order of the file.
-        Map<Location, DescriptorProto> nested = new TreeMap<>(IN_FILE);
-        Map<Location, FieldDescriptorProto.Builder> fields = new TreeMap<>(IN_FILE);
-        for (OneOfElement oneof : tree.getOneOfs()) {
-            oneof.getFields()
-                    .forEach(field -> fields.put(
-                            field.getLocation(), field(field, scope).setOneofIndex(message.getOneofDeclCount())));
-            OneofDescriptorProto.Builder declaration =
-                    message.addOneofDeclBuilder().setName(oneof.getName());
-            options.merge(oneof.getOptions(), scope, declaration::getOptionsBuilder);
-        }
-        for (FieldElement element : tree.getFields()) {
-            FieldDescriptorProto.Builder field = field(element, scope);
-            fields.put(element.getLocation(), field);
-            Matcher map = MAP.matcher(element.getType());
-            if (map.matches()) {
-                DescriptorProto entry = mapEntry(element.getName(), map.group(1), map.group(2));
-                nested.put(element.getLocation(), entry);
-                field.setLabel(Label.LABEL_REPEATED).setTypeName(entry.getName());
-            } else if (proto3 && element.getLabel() == Field.Label.OPTIONAL) {
-                field.setProto3Optional(true).setOneofIndex(message.getOneofDeclCount());
-                message.addOneofDeclBuilder().setName("_" + element.getName());
-            }
-        }
-        fields.values().forEach(message::addField);
-        for (TypeElement type : tree.getNestedTypes()) {
-            if (type instanceof MessageElement inner) {
-                nested.put(inner.getLocation(), message(inner, scope, depth + 1));
-            } else {
-                message.addEnumType(enumeration((EnumElement) type, scope));
-            }
-        }
-        tree.getReserveds()
-                .forEach(reserved -> ranges(
-                        reserved.getValues(),
-                        message::addReservedName,
-                        (first, last) -> message.addReservedRangeBuilder()
-                                .setStart(first)
-                                .setEnd(last + 1)));
-        tree.getExtensions()
-                .forEach(range -> ranges(
-                        range.getValues(),
-                        name -> {},
-                        (first, last) -> message.addExtensionRangeBuilder()
-                                .setStart(first)
-                                .setEnd(last + 1)));
-        return message.addAllNestedType(nested.values())
-                .addAllExtension(extensions(tree.getExtendDeclarations(), scope))
-                .build();
     }
 
-    static LograftException groupIn(String message) {
-        return Limits.invalid(
-                "the message " + Values.shown(message) + " has a group, which is not supported; use a nested message");
-    }
-
-    private static void ranges(List<Object> values, Consumer<String> name, BiConsumer<Integer, Integer> range) {
-        for (Object value : values) {
-            if (value instanceof Integer number) {
-                range.accept(number, number);
-            } else if (value instanceof IntRange numbers) {
-                range.accept(numbers.getFirst(), numbers.getLast());
-            } else {
-                name.accept(value.toString());
-            }
+    static void checkFirstValue(String enumName, int number) {
+        if (number != 0) {
+            throw Limits.invalid("the first value of the enum " + Values.shown(enumName) + " must be 0 in proto3");
         }
     }
 
-    private static DescriptorProto mapEntry(String field, String key, String value) {
+    static DescriptorProto mapEntry(String field, String key, String value) {
         DescriptorProto.Builder entry = DescriptorProto.newBuilder()
                 .setName(camelCase("_" + field) + "Entry")
                 .addField(field("key", 1, key))
@@ -273,42 +174,12 @@ final class ProtoFiles {
 
     /** A field's default JSON name. */
     static String camelCase(String name) {
-        return Pattern.compile("_+([^_]?)")
+        return UNDERSCORES
                 .matcher(name)
                 .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
     }
 
-    private List<FieldDescriptorProto> extensions(List<ExtendElement> declarations, String scope) {
-        return declarations.stream()
-                .flatMap(extend -> extend.getFields().stream()
-                        .map(field -> field(field, scope)
-                                .setExtendee(extend.getName())
-                                .build()))
-                .toList();
-    }
-
-    private FieldDescriptorProto.Builder field(FieldElement tree, String scope) {
-        FieldDescriptorProto.Builder field = field(tree.getName(), tree.getTag(), tree.getType());
-        if (tree.getLabel() == Field.Label.REPEATED) {
-            field.setLabel(Label.LABEL_REPEATED);
-        } else if (tree.getLabel() == Field.Label.REQUIRED) {
-            field.setLabel(Label.LABEL_REQUIRED);
-        }
-        String fallback = tree.getDefaultValue();
-        if (fallback != null) {
-            field.setDefaultValue(
-                    tree.getType().equals("bytes")
-                            ? TextFormat.escapeBytes(fallback.getBytes(StandardCharsets.ISO_8859_1))
-                            : fallback);
-        }
-        if (tree.getJsonName() != null) {
-            field.setJsonName(tree.getJsonName());
-        }
-        options.merge(tree.getOptions(), scope + "." + tree.getName(), field::getOptionsBuilder);
-        return field;
-    }
-
-    private static FieldDescriptorProto.Builder field(String name, int number, String type) {
+    static FieldDescriptorProto.Builder field(String name, int number, String type) {
         FieldDescriptorProto.Builder field = FieldDescriptorProto.newBuilder()
                 .setName(name)
                 .setNumber(number)
@@ -316,41 +187,5 @@ final class ProtoFiles {
         return SCALARS.contains(type)
                 ? field.setType(FieldDescriptorProto.Type.valueOf("TYPE_" + type.toUpperCase(Locale.ROOT)))
                 : field.setTypeName(type);
-    }
-
-    private EnumDescriptorProto enumeration(EnumElement tree, String outer) {
-        String scope = Incompatibility.child(outer, tree.getName());
-        if (proto3
-                && !tree.getConstants().isEmpty()
-                && tree.getConstants().get(0).getTag() != 0) {
-            throw Limits.invalid("the first value of the enum " + Values.shown(scope) + " must be 0 in proto3");
-        }
-        EnumDescriptorProto.Builder type = EnumDescriptorProto.newBuilder().setName(tree.getName());
-        options.merge(tree.getOptions(), scope, type::getOptionsBuilder);
-        for (EnumConstantElement constant : tree.getConstants()) {
-            EnumValueDescriptorProto.Builder value =
-                    type.addValueBuilder().setName(constant.getName()).setNumber(constant.getTag());
-            options.merge(constant.getOptions(), scope, value::getOptionsBuilder);
-        }
-        tree.getReserveds()
-                .forEach(reserved -> ranges(
-                        reserved.getValues(),
-                        type::addReservedName,
-                        (first, last) ->
-                                type.addReservedRangeBuilder().setStart(first).setEnd(last)));
-        return type.build();
-    }
-
-    private void service(ServiceElement tree, String scope, ServiceDescriptorProto.Builder service) {
-        options.merge(tree.getOptions(), scope, service.setName(tree.getName())::getOptionsBuilder);
-        for (RpcElement rpc : tree.getRpcs()) {
-            MethodDescriptorProto.Builder method = service.addMethodBuilder()
-                    .setName(rpc.getName())
-                    .setInputType(rpc.getRequestType())
-                    .setOutputType(rpc.getResponseType())
-                    .setClientStreaming(rpc.getRequestStreaming())
-                    .setServerStreaming(rpc.getResponseStreaming());
-            options.merge(rpc.getOptions(), scope, method::getOptionsBuilder);
-        }
     }
 }

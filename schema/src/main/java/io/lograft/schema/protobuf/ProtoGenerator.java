@@ -1,5 +1,9 @@
 package io.lograft.schema.protobuf;
 
+import java.util.List;
+import java.util.Optional;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.DataType.Field;
@@ -16,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the {@code .proto} file of a {@link DataType}. Fields are numbered by their position. */
+/** Writes the {@code .proto} file of a {@link DataType}. Without earlier versions, fields are numbered by their position. */
 public final class ProtoGenerator {
     private static final String NAME = "[A-Za-z_][A-Za-z0-9_]*";
 
@@ -24,13 +28,14 @@ public final class ProtoGenerator {
 
     private ProtoGenerator() {}
 
-    public static String text(DataType type) {
+    /** @param earlier the versions of the message, the newest first, whose numbers and nested messages stay */
+    public static String text(DataType type, List<Descriptor> earlier) {
         if (type.kind() != Kind.STRUCT) {
             throw Limits.invalid("Protobuf writes only structs, but this is of the type " + type.kind()
                     + "; use another format for it");
         }
         ProtoGenerator file = new ProtoGenerator();
-        String message = "message " + simpleName(type, "ConnectDefault1") + " " + file.body(type);
+        String message = "message " + simpleName(type, "ConnectDefault1") + " " + file.body(type, earlier);
         String namespace = Objects.requireNonNullElse(type.notes().name(), "").replaceFirst("\\.?[^.]*$", "");
         return "syntax = \"proto3\";\n"
                 + (namespace.isEmpty()
@@ -53,10 +58,10 @@ public final class ProtoGenerator {
         return name.replaceAll("[^A-Za-z0-9_]", "_").replaceFirst("^(?=[0-9]|$)", "_");
     }
 
-    private String body(DataType struct) {
+    private String body(DataType struct, List<Descriptor> earlier) {
         Map<String, String> nested = new LinkedHashMap<>();
         StringBuilder body = new StringBuilder();
-        int number = 0;
+        FieldNumbers numbers = new FieldNumbers(earlier);
         for (Field field : struct.fields()) {
             if (!field.name().matches(NAME)) {
                 throw Limits.invalid("Protobuf cannot name a field " + Values.shown(field.name())
@@ -65,7 +70,7 @@ public final class ProtoGenerator {
             DataType type = field.type();
             DataType single = type.kind() == Kind.ARRAY || type.kind() == Kind.MAP ? type.element() : type;
             String name = single.kind() == Kind.STRUCT
-                    ? nest(struct, field.name(), single, nested)
+                    ? nest(struct, field.name(), single, nested, earlier)
                     : scalar(field.name(), single);
             String declared = switch (type.kind()) {
                 case ARRAY -> "repeated " + name;
@@ -74,25 +79,51 @@ public final class ProtoGenerator {
                 // Without presence, null would be read as zero.
                 default -> type.optional() ? "optional " + name : name;
             };
-            body.append(declared + " " + field.name() + " = " + ++number + options(type, single) + ";\n");
+            int number = numbers.assign(field.name(), declared.replaceFirst("^optional ", ""));
+            body.append(declared + " " + field.name() + " = " + number + options(type, single) + ";\n");
         }
+        body.append(numbers.reserved());
+        // Records can name any message of a file, so a compatible version has them all.
+        earlier.stream()
+                .flatMap(version -> version.getNestedTypes().stream())
+                .filter(dropped -> !dropped.getOptions().getMapEntry())
+                .map(Descriptor::getName)
+                .forEach(name -> nested.computeIfAbsent(
+                        name, dropped -> body(DataType.struct(List.of()), nestedVersions(earlier, name))));
         nested.forEach((name, text) -> body.append("message " + name + " " + text));
         return "{\n" + body.toString().indent(2) + "}\n";
     }
 
-    private String nest(DataType outer, String field, DataType struct, Map<String, String> nested) {
-        String body = body(struct);
+    private String nest(
+            DataType outer, String field, DataType struct, Map<String, String> nested, List<Descriptor> earlier) {
         String base =
                 simpleName(struct, field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1) + "Struct");
-        String name = base;
-        for (int number = 2;
-                !nested.getOrDefault(name, body).equals(body)
-                        || outer.fields().stream().map(Field::name).anyMatch(name::equals);
-                number++) {
-            name = base + number;
+        String known = messageOf(field, earlier).filter(name -> name.matches(base + "[0-9]*")).orElse(base);
+        for (int number = 0; ; number++) {
+            String name = number == 0 ? known : base + (number == 1 ? "" : number);
+            if (outer.fields().stream().map(Field::name).noneMatch(name::equals)) {
+                String body = body(struct, nestedVersions(earlier, name));
+                if (nested.computeIfAbsent(name, free -> body).equals(body)) {
+                    return name;
+                }
+            }
         }
-        nested.put(name, body);
-        return name;
+    }
+
+    /** The name of the message that the field last had. */
+    private static Optional<String> messageOf(String field, List<Descriptor> earlier) {
+        return earlier.stream()
+                .flatMap(version -> Stream.ofNullable(version.findFieldByName(field)))
+                .findFirst()
+                .map(known -> known.isMapField() ? known.getMessageType().getFields().get(1) : known)
+                .filter(known -> known.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                .map(known -> known.getMessageType().getName());
+    }
+
+    private static List<Descriptor> nestedVersions(List<Descriptor> earlier, String name) {
+        return earlier.stream()
+                .flatMap(version -> Stream.ofNullable(version.findNestedTypeByName(name)))
+                .toList();
     }
 
     private String scalar(String field, DataType type) {

@@ -62,9 +62,9 @@ public final class ProtoMessage implements RecordType {
     }
 
     @Override
-    public void validate(ByteBuffer payload) {
+    public void validate(ByteBuffer payload, Runnable checkpoint) {
         try {
-            validate(descriptor, input(payload), 0);
+            validate(descriptor, input(payload), 0, 0);
         } catch (IOException malformed) {
             throw malformed(malformed);
         }
@@ -76,9 +76,12 @@ public final class ProtoMessage implements RecordType {
     }
 
     /** Protobuf's parsers keep what does not fit as unknown fields, so they accept most records of another type. */
-    private void validate(Descriptor type, CodedInputStream in, int depth) throws IOException {
+    private void validate(Descriptor type, CodedInputStream in, int endTag, int depth) throws IOException {
         BitSet required = new BitSet(0);
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+        for (int tag = in.readTag(); tag != endTag; tag = in.readTag()) {
+            if (tag == 0) {
+                throw new RecordMismatch("the group does not end");
+            }
             int number = WireFormat.getTagFieldNumber(tag);
             FieldDescriptor field = type.findFieldByNumber(number);
             if (field != null) {
@@ -118,8 +121,10 @@ public final class ProtoMessage implements RecordType {
             throw new RecordMismatch("expected " + ProtoPrinter.type(field) + ", but got the wire type " + actual);
         } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
             int outer = in.pushLimit(in.readRawVarint32());
-            validate(field.getMessageType(), in, Steps.deeper(depth));
+            validate(field.getMessageType(), in, 0, Steps.deeper(depth));
             in.popLimit(outer);
+        } else if (field.getType() == FieldDescriptor.Type.GROUP) {
+            validate(field.getMessageType(), in, tag - actual + WireFormat.WIRETYPE_END_GROUP, Steps.deeper(depth));
         } else if (field.getType() == FieldDescriptor.Type.STRING) {
             in.readStringRequireUtf8();
         } else {
@@ -204,7 +209,7 @@ public final class ProtoMessage implements RecordType {
                 return type.getFields().stream()
                         .filter(field -> entry.getKey().equals(field.getName())
                                 || entry.getKey().equals(field.getJsonName()))
-                        .filter(field -> field.getType() == FieldDescriptor.Type.MESSAGE && !field.isMapField())
+                        .filter(field -> field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField())
                         .findFirst()
                         .map(field -> locatedBelow(field, entry.getValue(), mismatch))
                         .orElseGet(() -> malformed(mismatch))

@@ -1,5 +1,6 @@
 package io.lograft.schema.protobuf;
 
+import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -25,19 +26,26 @@ import org.jspecify.annotations.Nullable;
 /** Converts options between a .proto file's syntax and their messages, through Protobuf's text format. */
 final class ProtoOptions {
     /** For the first pass, which links the extensions that custom options need. */
-    static final ProtoOptions STANDARD = new ProtoOptions(null);
+    static final ProtoOptions STANDARD = new ProtoOptions(null, TypeRegistry.getEmptyTypeRegistry(), "");
 
     private static final TextFormat.Printer PRINTER =
             TextFormat.printer().escapingNonAscii(false).emittingSingleLine(true);
 
     private final @Nullable ExtensionRegistry extensions;
+    private final TextFormat.Parser parser;
+    private final String packageName;
 
-    private ProtoOptions(@Nullable ExtensionRegistry extensions) {
+    private ProtoOptions(@Nullable ExtensionRegistry extensions, TypeRegistry types, String packageName) {
         this.extensions = extensions;
+        this.parser = TextFormat.Parser.newBuilder().setTypeRegistry(types).build();
+        this.packageName = packageName;
     }
 
     static ProtoOptions of(FileDescriptor file) {
-        return new ProtoOptions(extensions(file));
+        return new ProtoOptions(
+                extensions(file),
+                TypeRegistry.newBuilder().add(file.getMessageTypes()).build(),
+                file.getPackage());
     }
 
     static ExtensionRegistry extensions(FileDescriptor file) {
@@ -58,65 +66,83 @@ final class ProtoOptions {
         return registry;
     }
 
-    /** {@code scope} is the full name of what has the options. {@code target} is asked only if there are any. */
-    void merge(List<OptionElement> options, String scope, Supplier<Message.Builder> target) {
-        for (OptionElement option : options) {
-            if (extensions == null && option.isParenthesized()) {
-                continue;
+    boolean knowsExtensions() {
+        return extensions != null;
+    }
+
+    /** Empty in the first pass, which needs no scopes. */
+    String packageName() {
+        return packageName;
+    }
+
+    /** Parses {@code name = value}. {@code scope} is the full name of what has the option. */
+    void parse(ProtoTokens tokens, String scope, Supplier<Message.Builder> target) {
+        List<String> names = new ArrayList<>();
+        List<String> fields = new ArrayList<>();
+        do {
+            boolean custom = tokens.takes("(");
+            String name = custom ? tokens.qualifiedName() : tokens.name();
+            if (custom) {
+                tokens.expect(")");
             }
-            Message.Builder builder = target.get();
-            Message.Builder one = builder.getDefaultInstanceForType().newBuilderForType();
-            try {
-                TextFormat.merge(
-                        field(option, scope),
-                        Objects.requireNonNullElse(extensions, ExtensionRegistry.getEmptyRegistry()),
-                        one);
-                builder.mergeFrom(one.buildPartial());
-            } catch (TextFormat.ParseException invalid) {
-                throw Limits.invalid("the option " + Values.shown(option.getName()) + " of " + Values.shown(scope)
-                        + " is invalid: " + Limits.detail(invalid.getMessage()));
-            }
+            names.add(name);
+            fields.add(custom ? "[" + extension(name, scope) + "]" : name);
+        } while (tokens.takes("."));
+        tokens.expect("=");
+        String value = value(tokens, scope);
+        if (knowsExtensions() || fields.stream().noneMatch(field -> field.startsWith("["))) {
+            merge(
+                    String.join(".", names),
+                    String.join(" {", fields) + ": " + value + "}".repeat(fields.size() - 1),
+                    scope,
+                    target.get());
         }
     }
 
-    private String field(OptionElement option, String scope) {
-        String value = option.getValue() instanceof OptionElement inner
-                ? "{" + field(inner, scope) + "}"
-                : value(option.getKind(), option.getValue());
-        if (option.isParenthesized()) {
-            return "[" + extension(option.getName(), scope) + "]: " + value;
-        }
-        return option.getName().replace(".", " {") + ": " + value
-                + "}".repeat((int)
-                        option.getName().chars().filter(each -> each == '.').count());
+    /** A scalar, or a message in braces, in the text format. */
+    private String value(ProtoTokens tokens, String scope) {
+        StringBuilder text = new StringBuilder();
+        int depth = 0;
+        boolean listMayFollow = false;
+        do {
+            text.append(tokens.takes("-") ? " -" : " ");
+            depth += tokens.sees("{") ? 1 : 0;
+            depth -= tokens.sees("}") ? 1 : 0;
+            boolean opensName = tokens.sees("[") && !listMayFollow;
+            listMayFollow = tokens.sees(":");
+            text.append(
+                    switch (tokens.kind()) {
+                        case STRING -> '"' + TextFormat.escapeBytes(tokens.string()) + '"';
+                        case INTEGER -> tokens.integer().toString();
+                        default -> tokens.next();
+                    });
+            if (opensName && tokens.kind() == ProtoTokens.Kind.NAME) {
+                text.append(extension(tokens.qualifiedName(), scope));
+            }
+        } while (depth > 0);
+        return text.toString();
     }
 
-    private String extension(String name, String scope) {
+    /** {@code text} is one field of the options in the text format. */
+    void merge(String name, String text, String scope, Message.Builder target) {
+        Message.Builder one = target.getDefaultInstanceForType().newBuilderForType();
+        try {
+            parser.merge(text, Objects.requireNonNullElse(extensions, ExtensionRegistry.getEmptyRegistry()), one);
+            target.mergeFrom(one.buildPartial());
+        } catch (TextFormat.ParseException | IllegalArgumentException invalid) {
+            throw Limits.invalid("the option " + Values.shown(name) + " of " + Values.shown(scope) + " is invalid: "
+                    + Limits.detail(invalid.getMessage()));
+        }
+    }
+
+    /** The full name of an extension, which is sought from the innermost scope outward. */
+    String extension(String name, String scope) {
         for (String outer = scope; !outer.isEmpty(); outer = outer.substring(0, Math.max(0, outer.lastIndexOf('.')))) {
             if (extensions != null && extensions.findImmutableExtensionByName(outer + "." + name) != null) {
                 return outer + "." + name;
             }
         }
         return name.replaceFirst("^\\.", "");
-    }
-
-    private static String value(OptionElement.Kind kind, @Nullable Object value) {
-        if (value instanceof OptionElement.OptionPrimitive primitive) {
-            return value(primitive.getKind(), primitive.getValue());
-        }
-        if (value instanceof Map<?, ?> fields) {
-            return fields.entrySet().stream()
-                    .map(field -> field.getKey() + ": " + value(OptionElement.Kind.STRING, field.getValue()))
-                    .collect(Collectors.joining(" ", "{", "}"));
-        }
-        if (value instanceof List<?> elements) {
-            return elements.stream()
-                    .map(element -> value(OptionElement.Kind.STRING, element))
-                    .collect(Collectors.joining(", ", "[", "]"));
-        }
-        return kind == OptionElement.Kind.STRING
-                ? '"' + TextFormat.escapeBytes(ByteString.copyFromUtf8(String.valueOf(value))) + '"'
-                : String.valueOf(value);
     }
 
     /** Each option as {@code name = value}, by field number. */

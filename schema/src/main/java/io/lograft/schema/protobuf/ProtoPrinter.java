@@ -1,5 +1,9 @@
 package io.lograft.schema.protobuf;
 
+import java.util.Map;
+import java.util.HashMap;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -25,25 +29,27 @@ final class ProtoPrinter {
 
     private final StringBuilder out = new StringBuilder();
     private final boolean proto3;
+    private final boolean editions;
+    private final Set<Object> printed = new HashSet<>();
     private final ProtoOptions options;
     private String indent = "";
 
     private ProtoPrinter(FileDescriptor file) {
         this.proto3 = file.toProto().getSyntax().equals("proto3");
+        this.editions = file.toProto().hasEdition();
         this.options = ProtoOptions.of(file);
     }
 
     static String print(FileDescriptor file) {
-        if (file.toProto().hasEdition()) {
-            throw Limits.invalid("Protobuf editions are not supported; use the syntax proto2 or proto3");
-        }
         ProtoPrinter printer = new ProtoPrinter(file);
         printer.file(file);
         return printer.out.toString();
     }
 
     private void file(FileDescriptor file) {
-        line("syntax = \"" + (proto3 ? "proto3" : "proto2") + "\";");
+        line(editions
+                ? "edition = " + quoted(file.toProto().getEdition().name().replace("EDITION_", "")) + ";"
+                : "syntax = \"" + (proto3 ? "proto3" : "proto2") + "\";");
         if (!file.getPackage().isEmpty()) {
             line("package " + file.getPackage() + ";");
         }
@@ -53,7 +59,7 @@ final class ProtoPrinter {
                 .sorted()
                 .forEach(this::line);
         optionLines(file.toProto().getOptions());
-        file.getMessageTypes().forEach(this::message);
+        types(file.getMessageTypes(), file.getExtensions());
         enums(file.getEnumTypes());
         extensions(file.getExtensions());
         file.getServices()
@@ -71,7 +77,34 @@ final class ProtoPrinter {
                                         () -> {}))));
     }
 
-    private void message(Descriptor message) {
+    /** A group's field declares its type, so it stands in that type's place. */
+    private void types(List<Descriptor> types, List<FieldDescriptor> fields) {
+        Map<Descriptor, FieldDescriptor> groups = new HashMap<>();
+        fields.stream().filter(ProtoPrinter::isGroup).forEach(field -> groups.put(field.getMessageType(), field));
+        for (Descriptor type : types) {
+            FieldDescriptor group = groups.get(type);
+            if (group == null) {
+                message(visibility(type.toProto().getVisibility()) + "message " + type.getName(), type);
+            } else {
+                member(group, false);
+            }
+        }
+    }
+
+    private static boolean isGroup(FieldDescriptor field) {
+        return field.toProto().getType() == FieldDescriptorProto.Type.TYPE_GROUP;
+    }
+
+    private static String visibility(SymbolVisibility visibility) {
+        return switch (visibility) {
+            case VISIBILITY_EXPORT -> "export ";
+            case VISIBILITY_LOCAL -> "local ";
+            case VISIBILITY_UNSET -> "";
+        };
+    }
+
+    private void message(String head, Descriptor message) {
+        ProtoFiles.checkDepth(indent.length() / 4);
         DescriptorProto proto = message.toProto();
         List<Descriptor> nested = message.getNestedTypes();
         List<Descriptor> declared =
@@ -79,27 +112,21 @@ final class ProtoPrinter {
         // An entry that precedes a declared message counts for that one's index, so it is spelled out in its place.
         int spelledOut =
                 declared.isEmpty() ? 0 : declared.get(declared.size() - 1).getIndex() + 1;
-        block("message " + message.getName(), proto.getOptions(), () -> {
-            nested.subList(0, spelledOut).forEach(this::message);
+        block(head, proto.getOptions(), () -> {
+            types(
+                    nested.subList(0, spelledOut),
+                    Stream.concat(message.getFields().stream(), message.getExtensions().stream())
+                            .toList());
             enums(message.getEnumTypes());
             proto.getReservedRangeList().stream()
                     .sorted(Comparator.comparingInt(DescriptorProto.ReservedRange::getStart))
                     .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd() - 1) + ";"));
-            proto.getReservedNameList().stream().sorted().forEach(name -> line("reserved " + quoted(name) + ";"));
+            proto.getReservedNameList().stream().sorted().forEach(name -> line("reserved " + (editions ? name : quoted(name)) + ";"));
             proto.getExtensionRangeList()
                     .forEach(range -> line("extensions " + range(range.getStart(), range.getEnd() - 1) + ";"));
-            Set<OneofDescriptor> printed = new HashSet<>();
-            byNumber(message.getFields()).forEach(field -> {
-                OneofDescriptor oneof = field.getRealContainingOneof();
-                if (oneof == null) {
-                    field(field, field.isMapField() && field.getMessageType().getIndex() >= spelledOut);
-                } else if (printed.add(oneof)) {
-                    block(
-                            "oneof " + oneof.getName(),
-                            oneof.toProto().getOptions(),
-                            () -> byNumber(oneof.getFields()).forEach(member -> field(member, false)));
-                }
-            });
+            byNumber(message.getFields())
+                    .forEach(field ->
+                            member(field, field.isMapField() && field.getMessageType().getIndex() >= spelledOut));
             extensions(message.getExtensions());
         });
     }
@@ -109,11 +136,30 @@ final class ProtoPrinter {
     }
 
     private void extensions(List<FieldDescriptor> extensions) {
-        byNumber(extensions)
-                .forEach(field -> block(
-                        "extend ." + field.getContainingType().getFullName(),
-                        Empty.getDefaultInstance(),
-                        () -> field(field, false)));
+        byNumber(extensions).forEach(field -> member(field, false));
+    }
+
+    /** Prints a field once, with the block that encloses it. */
+    private void member(FieldDescriptor field, boolean asMap) {
+        OneofDescriptor oneof = field.getRealContainingOneof();
+        if (!printed.add(oneof == null ? field : oneof)) {
+            return;
+        }
+        if (oneof != null) {
+            List<FieldDescriptor> members = oneof.getFields();
+            block(
+                    "oneof " + oneof.getName(),
+                    oneof.toProto().getOptions(),
+                    () -> (members.stream().anyMatch(ProtoPrinter::isGroup) ? members.stream() : byNumber(members))
+                            .forEach(member -> field(member, false)));
+        } else if (field.isExtension()) {
+            block(
+                    "extend ." + field.getContainingType().getFullName(),
+                    Empty.getDefaultInstance(),
+                    () -> field(field, false));
+        } else {
+            field(field, asMap);
+        }
     }
 
     private void field(FieldDescriptor field, boolean asMap) {
@@ -128,6 +174,11 @@ final class ProtoPrinter {
             settings.add("json_name = " + quoted(field.getJsonName()));
         }
         settings.addAll(options.print(field.toProto().getOptions()));
+        if (isGroup(field)) {
+            Descriptor group = field.getMessageType();
+            message(label(field) + "group " + group.getName() + " = " + field.getNumber() + bracketed(settings), group);
+            return;
+        }
         String type = asMap
                 ? field.getMessageType().getFields().stream()
                         .map(ProtoPrinter::type)
@@ -140,6 +191,9 @@ final class ProtoPrinter {
         if (field.isRepeated()) {
             return "repeated ";
         }
+        if (editions) {
+            return "";
+        }
         if (field.isRequired()) {
             return "required ";
         }
@@ -151,9 +205,8 @@ final class ProtoPrinter {
 
     static String type(FieldDescriptor field) {
         return switch (field.getType()) {
-            case MESSAGE -> "." + field.getMessageType().getFullName();
+            case MESSAGE, GROUP -> "." + field.getMessageType().getFullName();
             case ENUM -> "." + field.getEnumType().getFullName();
-            case GROUP -> throw ProtoFiles.groupIn(field.getContainingType().getFullName());
             default -> field.getType().name().toLowerCase(Locale.ROOT);
         };
     }
@@ -163,12 +216,12 @@ final class ProtoPrinter {
         enums.stream()
                 .sorted(Comparator.comparing(EnumDescriptor::getName))
                 .map(EnumDescriptor::toProto)
-                .forEach(type -> block("enum " + type.getName(), type.getOptions(), () -> {
+                .forEach(type -> block(visibility(type.getVisibility()) + "enum " + type.getName(), type.getOptions(), () -> {
                     type.getReservedRangeList()
                             .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd()) + ";"));
                     type.getReservedNameList().stream()
                             .sorted()
-                            .forEach(name -> line("reserved " + quoted(name) + ";"));
+                            .forEach(name -> line("reserved " + (editions ? name : quoted(name)) + ";"));
                     type.getValueList()
                             .forEach(value -> line(value.getName() + " = " + value.getNumber()
                                     + bracketed(options.print(value.getOptions())) + ";"));

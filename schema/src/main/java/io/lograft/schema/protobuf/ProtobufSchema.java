@@ -1,5 +1,10 @@
 package io.lograft.schema.protobuf;
 
+import com.google.protobuf.Message;
+import java.util.HashMap;
+import io.lograft.schema.model.Reading;
+import io.lograft.schema.model.Source;
+import io.lograft.schema.model.Steps;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -23,20 +28,45 @@ import org.jspecify.annotations.Nullable;
 public final class ProtobufSchema implements ParsedSchema {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
 
+    private static final long BYTES_PER_FILE = 2 << 10;
+    private static final long BYTES_PER_PART = 300;
+    private static final long BYTES_PER_VALUE = 60;
+    private static final long BYTES_PER_BYTE = 4;
+
     private final String text;
     private final FileDescriptor file;
 
     /** Records mostly have the type of the one before. */
     private volatile @Nullable ProtoMessage last;
 
-    /** {@code referenced} maps imports to their texts, each after those that it imports. */
-    public ProtobufSchema(String given, Map<String, String> referenced) {
-        Imports imports = new Imports();
-        referenced.forEach((name, source) ->
-                imports.add(name, () -> ProtoFiles.parse(name, asText(source, imports), imports)));
+    public ProtobufSchema(Source source, Reading reading) {
+        Imports imports = imports(source, reading, new HashMap<>());
         // A descriptor takes the same path as a text, so that both give the same schema.
-        this.text = asText(given, imports);
+        this.text = asText(source.text(), imports);
         this.file = ProtoFiles.parse("", text, imports);
+    }
+
+    /** Each file imports what its own references name. */
+    private static Imports imports(Source source, Reading reading, Map<Map.Entry<String, Source>, FileDescriptor> parsed) {
+        Imports imports = new Imports(reading);
+        if (reading == Reading.FORMER) {
+            source.references()
+                    .forEach((name, other) ->
+                            imports.add(name, () -> ProtoFiles.parse(name, asText(other.text(), imports), imports)));
+            return imports;
+        }
+        for (Map.Entry<String, Source> reference : source.nearestFirst()) {
+            imports.add(reference.getKey(), () -> {
+                FileDescriptor file = parsed.get(reference);
+                if (file == null) {
+                    Imports own = imports(reference.getValue(), reading, parsed);
+                    file = ProtoFiles.parse(reference.getKey(), asText(reference.getValue().text(), own), own);
+                    parsed.put(reference, file);
+                }
+                return file;
+            });
+        }
+        return imports;
     }
 
     private static String asText(String source, Imports imports) {
@@ -80,6 +110,31 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public long heapBytes() {
+        return Imports.closure(file).stream()
+                .filter(each -> !Imports.isShared(each))
+                .mapToLong(each -> BYTES_PER_FILE
+                        + BYTES_PER_BYTE * each.toProto().getSerializedSize()
+                        + heapBytes(each.toProto(), each.getPackage().length()))
+                .sum();
+    }
+
+    /** Each declaration keeps its full name. */
+    private static long heapBytes(Message part, long scopeChars) {
+        long nameChars = scopeChars
+                + part.getAllFields().entrySet().stream()
+                        .filter(field -> field.getKey().getName().equals("name"))
+                        .mapToLong(field -> 1 + field.getValue().toString().length())
+                        .sum();
+        return BYTES_PER_PART
+                + nameChars
+                + part.getAllFields().values().stream()
+                        .flatMap(value -> value instanceof List<?> values ? values.stream() : Stream.of(value))
+                        .mapToLong(value -> value instanceof Message inner ? heapBytes(inner, nameChars) : BYTES_PER_VALUE)
+                        .sum();
+    }
+
+    @Override
     public String text() {
         return text;
     }
@@ -90,8 +145,8 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public List<Incompatibility> problemsReading(ParsedSchema writer) {
-        return ProtoEvolution.problems(file, ((ProtobufSchema) writer).file);
+    public List<Incompatibility> problemsReading(ParsedSchema writer, Steps steps) {
+        return ProtoEvolution.problems(file, ((ProtobufSchema) writer).file, steps);
     }
 
     /** No indexes stand for the first message. */

@@ -191,7 +191,7 @@ final class Wiring {
     private static SchemaResources schemaResources(NodeOptions options) {
         int threads = Math.max(2, options.dataLoops());
         return SchemaResources.of(
-                workers("schemas", 1),
+                workers("schemas", SchemaResources.REGISTRY_THREADS),
                 workers("validation", threads),
                 threads,
                 options.machine().heapBytes());

@@ -15,19 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** Runs the checks of keys and values over one batch. Used by one thread at a time. */
 final class BatchSchemas {
     private final List<PartCheck> checks;
-    private final Runnable deadline;
+    private final Runnable checkpoint;
     private final List<Integer> invalid = new ArrayList<>();
     private String firstProblem = "";
 
-    /** @param deadline throws when the time for parsing is up */
-    BatchSchemas(List<PartCheck> checks, Runnable deadline) {
+    /** @param checkpoint runs between records and within them, and throws to stop the check */
+    BatchSchemas(List<PartCheck> checks, Runnable checkpoint) {
         this.checks = checks;
-        this.deadline = parses() ? deadline : () -> {};
-    }
-
-    /** Whether it is too slow for a data loop. */
-    boolean parses() {
-        return checks.stream().anyMatch(PartCheck::parses);
+        this.checkpoint = checkpoint;
     }
 
     boolean hasUnknownSchema() {
@@ -53,10 +48,10 @@ final class BatchSchemas {
     }
 
     private boolean visit(int index) {
-        deadline.run();
+        checkpoint.run();
         for (PartCheck check : checks) {
             try {
-                check.run();
+                check.run(checkpoint);
             } catch (RecordMismatch mismatch) {
                 if (invalid.isEmpty()) {
                     firstProblem = "the " + check.side().name() + " of record " + index

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Compares a new schema with versions, in the directions that a level demands. */
-record CompatibilityCheck(SchemaCompatibility level, ParsedSchemas parsed, Clock clock) {
+record CompatibilityCheck(SchemaCompatibility level, ParsedSchemas parsed, Clock clock, Runnable checkpoint) {
     private static final long LIMIT_MS = 10_000;
 
     /** Those with the first version that has any. */
@@ -20,14 +20,19 @@ record CompatibilityCheck(SchemaCompatibility level, ParsedSchemas parsed, Clock
         long deadlineMs = clock.monotonicMs() + LIMIT_MS;
         List<String> problems = new ArrayList<>();
         for (int i = 0; i < versions.size() && problems.isEmpty(); i++) {
-            if (clock.monotonicMs() > deadlineMs) {
-                throw new LograftException(
-                        ErrorCode.SCHEMA_CHANGE_REFUSED,
-                        "only " + i + " of " + versions.size() + " versions could be compared in " + LIMIT_MS
-                                + " ms; delete old versions, or use a level that is not transitive");
-            }
+            int compared = i;
+            Runnable inTime = () -> {
+                if (clock.monotonicMs() > deadlineMs) {
+                    throw new LograftException(
+                            ErrorCode.SCHEMA_CHANGE_REFUSED,
+                            "only " + compared + " of " + versions.size() + " versions could be compared in " + LIMIT_MS
+                                    + " ms; delete old versions, or use a level that is not transitive");
+                }
+                checkpoint.run();
+            };
+            inTime.run();
             StoredVersion old = versions.get(i);
-            problems.addAll(Compatibility.problems(level, schema, parsed.byId(old.getId()), old.getVersion()));
+            problems.addAll(Compatibility.problems(level, schema, parsed.byId(old.getId()), old.getVersion(), inTime));
         }
         return problems;
     }

@@ -52,8 +52,10 @@ final class PartCheck {
         return part;
     }
 
-    boolean parses() {
-        return content || naming != Naming.TOPIC;
+    /** Whether the topic's check of this side is too slow for a data loop. */
+    static boolean parses(SchemaConfigs.Side side, TopicImage topic) {
+        return side.validation(topic.configs()) == SchemaConfigs.Validation.CONTENT
+                || side.naming(topic.configs()) != Naming.TOPIC;
     }
 
     boolean hasUnknownSchema() {
@@ -61,7 +63,7 @@ final class PartCheck {
     }
 
     /** Checks what the scanner has put into the part. Throws {@link RecordMismatch}. */
-    void run() {
+    void run(Runnable checkpoint) {
         if (part.length() < 0) {
             return;
         }
@@ -71,15 +73,15 @@ final class PartCheck {
             if (naming == Naming.TOPIC) {
                 requireRegistered(frame, topic + "-" + side.name());
             }
-            schema = parses() ? parse(frame) : null;
+            schema = content || naming != Naming.TOPIC ? parse(frame) : null;
             passed = frame;
         }
         if (schema != null) {
-            check(frame, frame.body(schema));
+            check(frame, frame.body(schema), checkpoint);
         }
     }
 
-    private void check(Frame frame, Frame.Body body) {
+    private void check(Frame frame, Frame.Body body, Runnable checkpoint) {
         if (naming != Naming.TOPIC) {
             requireRegistered(
                     frame,
@@ -90,7 +92,7 @@ final class PartCheck {
                     + part.bytes().remaining() + "; send smaller records, or raise the heap");
         }
         if (content) {
-            body.type().validate(body.payload());
+            body.type().validate(body.payload(), checkpoint);
         }
     }
 

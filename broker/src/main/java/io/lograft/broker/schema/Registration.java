@@ -36,12 +36,16 @@ record Registration(SchemaRegistration request, Optional<RegisterSchemaResponse>
                 image,
                 SchemaRegistration.newBuilder()
                         .setRequest(message.toBuilder().setSchema(stored))
-                        .setFingerprint(schema.fingerprint())
+                        .setFingerprint(reads.identity().fingerprint(message.getSchema(), schema))
                         .addAllReferencedIds(schema.referencedIds())
                         .build());
         Optional<RegisterSchemaResponse> outcome =
                 RegisterSchema.decide(cluster, request).reply();
-        if (outcome.isPresent() && outcome.get().getCreated() && !RegisterSchema.isImport(image, message)) {
+        boolean created = outcome.isPresent() && outcome.get().getCreated();
+        if (created) {
+            reads.identity().requireReadable(stored, schema, cluster.level());
+        }
+        if (created && !RegisterSchema.isImport(image, message)) {
             if (image.withFingerprint(request.getFingerprint()).findFirst().isEmpty()) {
                 schema.checkNew();
             }

@@ -1,5 +1,8 @@
 package io.lograft.broker.schema;
 
+import java.util.Map;
+import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -30,9 +33,9 @@ final class RegistryWork {
     private final MetadataView view;
     private final Barrier barrier;
     /** Apart, so that slow calls that parse a caller's schema cannot keep consumers from looking up IDs. */
-    private final AtomicLong parsingBytes = new AtomicLong();
+    private final PendingBytes parsing = new PendingBytes(PENDING_BYTES_MAX / 2);
 
-    private final AtomicLong otherBytes = new AtomicLong();
+    private final PendingBytes others = new PendingBytes(PENDING_BYTES_MAX);
 
     RegistryWork(MetadataView view, Barrier barrier) {
         this.view = view;
@@ -40,31 +43,29 @@ final class RegistryWork {
     }
 
     /** On the loop. Without a controller, what the node knows is still served, but nothing is reported as missing or wrong. */
-    <P> CompletableFuture<P> run(Executor executor, EventLoop loop, Function<ClusterImage, P> work) {
-        return run(executor, loop, false, work);
+    <P> CompletableFuture<P> run(Worker worker, EventLoop loop, BiFunction<ClusterImage, Runnable, P> work) {
+        return run(worker, loop, false, work);
     }
 
     /** @param onlyCurrent whether any answer from old metadata could be wrong */
     <P> CompletableFuture<P> run(
-            Executor executor, EventLoop loop, boolean onlyCurrent, Function<ClusterImage, P> work) {
+            Worker worker, EventLoop loop, boolean onlyCurrent, BiFunction<ClusterImage, Runnable, P> work) {
         long deadlineMs = loop.clock().monotonicMs() + WAIT_LIMIT_MS;
         CompletableFuture<Boolean> passed = new CompletableFuture<>();
         barrier.confirm(loop, passed::complete);
-        return passed.thenApplyAsync(
-                current -> {
-                    if (onlyCurrent && !current) {
-                        throw stale();
-                    }
-                    if (loop.clock().monotonicMs() > deadlineMs) {
-                        throw busy();
-                    }
-                    try {
-                        return work.apply(view.image());
-                    } catch (LograftException refused) {
-                        throw current || refused.code() == ErrorCode.NOT_ALLOWED ? refused : stale();
-                    }
-                },
-                executor);
+        return passed.thenCompose(current -> worker.run(checkpoint -> {
+            if (onlyCurrent && !current) {
+                throw stale();
+            }
+            if (loop.clock().monotonicMs() > deadlineMs) {
+                throw busy();
+            }
+            try {
+                return work.apply(view.image(), checkpoint);
+            } catch (LograftException refused) {
+                throw current || refused.code() == ErrorCode.NOT_ALLOWED ? refused : stale();
+            }
+        }));
     }
 
     private static LograftException busy() {
@@ -78,19 +79,51 @@ final class RegistryWork {
                 "this node cannot confirm that its schemas are current, because no controller responds; retry");
     }
 
+    /** @param parsedSubject of a call that parses a caller's schema; null for other calls */
     <Q extends Message, P> Handler<Q, P> handler(
-            BiFunction<Q, Request, CompletableFuture<P>> call, Function<Error, P> refusal, boolean parses) {
-        AtomicLong pendingBytes = parses ? parsingBytes : otherBytes;
+            BiFunction<Q, Request, CompletableFuture<P>> call,
+            Function<Error, P> refusal,
+            @Nullable Function<Q, String> parsedSubject) {
         return (message, request, reply) -> {
             long bytes = CALL_BYTES + message.getSerializedSize();
-            CompletableFuture<P> result = pendingBytes.addAndGet(bytes) > Math.max(PENDING_BYTES_MAX, bytes)
-                    ? CompletableFuture.failedFuture(busy())
-                    : call.apply(message, request);
-            var unused = result.whenComplete((response, failure) -> {
-                pendingBytes.addAndGet(-bytes);
+            PendingBytes pending = parsedSubject == null ? others : parsing;
+            String subject = parsedSubject == null ? "" : parsedSubject.apply(message);
+            if (!pending.add(subject, bytes)) {
+                reply.reply(refusal.apply(error(busy())));
+                return;
+            }
+            var unused = call.apply(message, request).whenComplete((response, failure) -> {
+                pending.remove(subject, bytes);
                 reply.reply(failure == null ? response : refusal.apply(error(failure)));
             });
         };
+    }
+
+    /** What waiting calls hold. A single call of any size is admitted. */
+    private static final class PendingBytes {
+        private final long subjectBytesMax;
+        private final Map<String, Long> bySubject = new HashMap<>();
+        private long total;
+
+        PendingBytes(long subjectBytesMax) {
+            this.subjectBytesMax = subjectBytesMax;
+        }
+
+        synchronized boolean add(String subject, long bytes) {
+            if (total > 0
+                    && (total + bytes > PENDING_BYTES_MAX
+                            || bySubject.getOrDefault(subject, 0L) + bytes > subjectBytesMax)) {
+                return false;
+            }
+            total += bytes;
+            bySubject.merge(subject, bytes, Long::sum);
+            return true;
+        }
+
+        synchronized void remove(String subject, long bytes) {
+            total -= bytes;
+            bySubject.computeIfPresent(subject, (known, held) -> held == bytes ? null : held - bytes);
+        }
     }
 
     private static Error error(Throwable failure) {

@@ -46,6 +46,7 @@ import java.util.stream.Stream;
 /** The table of the schema registry's calls. */
 public final class SchemaCalls {
     private static final long CHANGE_LIMIT_MS = 20_000;
+    private static final Worker AT_ONCE = Worker.on(Runnable::run);
     private static final Set<RequestKind> PARSING =
             Set.of(RequestKind.REGISTER_SCHEMA, RequestKind.LOOKUP_SCHEMA, RequestKind.CHECK_SCHEMA);
 
@@ -53,8 +54,8 @@ public final class SchemaCalls {
     private final MetadataView view;
     private final Barrier barrier;
     private final RegistryWork work;
-    private final Executor worker;
-    private final EventLoop planner;
+    private final FairThreads threads;
+    private final Worker planner;
     private final ParsedSchemas parsed;
     private final SchemaValidation validation;
 
@@ -69,8 +70,8 @@ public final class SchemaCalls {
         this.view = view;
         this.barrier = barrier;
         this.work = new RegistryWork(view, barrier);
-        this.worker = resources.registry();
-        this.planner = planner;
+        this.threads = new FairThreads(resources.registry(), SchemaResources.REGISTRY_THREADS);
+        this.planner = Worker.on(planner);
         this.parsed =
                 new ParsedSchemas(new ImageSource(() -> view.image().schemas(), subject -> {}), resources.cacheBytes());
         this.validation = new SchemaValidation(view, barrier, parsed, resources);
@@ -94,13 +95,13 @@ public final class SchemaCalls {
                         RequestKind.LOOKUP_SCHEMA,
                         message -> subject(message.getSubject()),
                         LookupSchemaResponse.getDefaultInstance(),
-                        read(worker, SchemaReads::lookup)),
+                        (message, request) -> read(worker(message.getSubject(), request), SchemaReads::lookup).apply(message, request)),
                 row(
                         Rpc.CHECK_SCHEMA,
                         RequestKind.CHECK_SCHEMA,
                         message -> subject(message.getSubject()),
                         CheckSchemaResponse.getDefaultInstance(),
-                        read(worker, true, SchemaReads::check)),
+                        (message, request) -> read(worker(message.getSubject(), request), true, SchemaReads::check).apply(message, request)),
                 row(
                         Rpc.GET_SCHEMA,
                         RequestKind.GET_SCHEMA,
@@ -113,7 +114,7 @@ public final class SchemaCalls {
                         message -> subject(message.getSubject()),
                         GetSchemaVersionResponse.getDefaultInstance(),
                         (message, request) -> read(
-                                        message.getSerialized() ? worker : Runnable::run, SchemaReads::version)
+                                        message.getSerialized() ? worker(message.getSubject(), request) : AT_ONCE, SchemaReads::version)
                                 .apply(message, request)),
                 row(
                         Rpc.LIST_SCHEMA_VERSIONS,
@@ -134,7 +135,7 @@ public final class SchemaCalls {
                         RequestKind.DESCRIBE_SCHEMA_SETTINGS,
                         message -> message.getSubject().isEmpty() ? List.of() : subject(message.getSubject()),
                         DescribeSchemaSettingsResponse.getDefaultInstance(),
-                        read(Runnable::run, true, SchemaReads::settings)),
+                        read(AT_ONCE, true, SchemaReads::settings)),
                 row(
                         Rpc.ALTER_SCHEMA_SETTINGS,
                         RequestKind.ALTER_SCHEMA_SETTINGS,
@@ -160,7 +161,15 @@ public final class SchemaCalls {
                 kind,
                 resources,
                 response -> (Error) response.getField(field),
-                work.handler(call, refusal, PARSING.contains(kind)));
+                work.handler(call, refusal, PARSING.contains(kind) ? SchemaCalls::subjectOf : null));
+    }
+
+    private static String subjectOf(Message message) {
+        return (String) message.getField(message.getDescriptorForType().findFieldByName("subject"));
+    }
+
+    private Worker worker(String subject, Request request) {
+        return threads.of(subject, request.loop().clock());
     }
 
     private static List<Resource> subject(String name) {
@@ -176,34 +185,33 @@ public final class SchemaCalls {
     }
 
     private <Q, P> BiFunction<Q, Request, CompletableFuture<P>> read(
-            Executor executor, BiFunction<SchemaReads, Q, P> answer) {
-        return read(executor, false, answer);
+            Worker worker, BiFunction<SchemaReads, Q, P> answer) {
+        return read(worker, false, answer);
     }
 
     private <Q, P> BiFunction<Q, Request, CompletableFuture<P>> read(
-            Executor executor, boolean onlyCurrent, BiFunction<SchemaReads, Q, P> answer) {
+            Worker worker, boolean onlyCurrent, BiFunction<SchemaReads, Q, P> answer) {
         return (message, request) -> work.run(
-                executor,
+                worker,
                 request.loop(),
                 onlyCurrent,
-                image -> answer.apply(new SchemaReads(image.schemas(), request, parsed), message));
+                (image, checkpoint) -> answer.apply(new SchemaReads(image.schemas(), request, parsed, checkpoint), message));
     }
 
     /** An ID never changes its meaning, so one that is found needs no barrier. */
     private CompletableFuture<GetSchemaResponse> get(GetSchemaRequest message, Request request) {
-        Executor executor = message.getSerialized() ? worker : Runnable::run;
-        return CompletableFuture.completedFuture(message)
-                .thenApplyAsync(asked -> new SchemaReads(view.image().schemas(), request, parsed).get(asked), executor)
+        Worker worker = message.getSerialized() ? worker("", request) : AT_ONCE;
+        return worker.run(checkpoint -> new SchemaReads(view.image().schemas(), request, parsed, checkpoint).get(message))
                 .exceptionallyComposeAsync(
-                        missing -> read(executor, SchemaReads::get).apply(message, request), request.loop());
+                        missing -> read(worker, SchemaReads::get).apply(message, request), request.loop());
     }
 
     private CompletableFuture<RegisterSchemaResponse> register(
             RegisterSchemaRequest message, Request request, long deadlineMs) {
         return work.run(
-                        worker,
+                        worker(message.getSubject(), request),
                         request.loop(),
-                        image -> Registration.check(image, message, new SchemaReads(image.schemas(), request, parsed)))
+                        (image, checkpoint) -> Registration.check(image, message, new SchemaReads(image.schemas(), request, parsed, checkpoint)))
                 .thenCompose(checked -> checked.known()
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> change(
@@ -250,7 +258,7 @@ public final class SchemaCalls {
         // An older controller would call the request invalid.
         CompletableFuture<?> allowed = view.image().level().number() >= FeatureLevel.SCHEMAS
                 ? CompletableFuture.allOf()
-                : work.run(Runnable::run, loop, image -> {
+                : work.run(AT_ONCE, loop, (image, checkpoint) -> {
                     SchemaChanges.requireLevel(image);
                     return image;
                 });

@@ -1,5 +1,6 @@
 package io.lograft.broker.schema;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
@@ -36,23 +37,32 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Answers questions about the registry from one image, for one caller. Methods throw {@link LograftException}. */
-record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed) {
+record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed, Runnable checkpoint) {
     private static final int PAGE_BYTES = 1 << 20;
 
     private boolean isVisible(StoredVersion version) {
         return request.allows(RequestKind.GET_SCHEMA, new Resource.Topic(Subjects.topic(version.getSubject())));
     }
 
-    /** Parses a caller's schema. It may reference only what the caller can read. */
+    /** Parses a caller's schema. */
     Resolved resolve(Schema schema) {
-        return Resolved.of(schema, new ImageSource(() -> image, subject -> {
+        return Resolved.of(schema, readable());
+    }
+
+    Identity identity() {
+        return new Identity(image, readable());
+    }
+
+    /** A schema may reference only what the caller can read. */
+    private ImageSource readable() {
+        return new ImageSource(() -> image, subject -> {
             if (!request.allows(RequestKind.GET_SCHEMA, new Resource.Topic(Subjects.topic(subject)))) {
                 throw new LograftException(
                         ErrorCode.NOT_ALLOWED,
                         "the schema references the subject " + Values.shown(subject) + "; grant Describe on the topic "
                                 + Values.shown(Subjects.topic(subject)));
             }
-        }));
+        });
     }
 
     GetSchemaResponse get(GetSchemaRequest message) {
@@ -113,8 +123,8 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed) {
     LookupSchemaResponse lookup(LookupSchemaRequest message) {
         String subject = message.getSubject();
         Subjects.version(image, subject, Subjects.LATEST, message.getIncludeDeleted());
-        StoredVersion version = Subjects.find(
-                        image, subject, resolve(message.getSchema()).fingerprint(), message.getIncludeDeleted())
+        ByteString fingerprint = identity().fingerprint(message.getSchema(), resolve(message.getSchema()));
+        StoredVersion version = Subjects.find(image, subject, fingerprint, message.getIncludeDeleted())
                 .orElseThrow(() -> new LograftException(
                         ErrorCode.UNKNOWN_SCHEMA,
                         "subject " + Values.shown(subject) + " has no version with this schema; register it"));
@@ -135,7 +145,7 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed) {
                 ? List.of(Subjects.version(image, subject, message.getVersion(), false))
                 : Subjects.toCompare(image, subject);
         Resolved schema = resolve(message.getSchema());
-        if (image.withFingerprint(schema.fingerprint()).findFirst().isEmpty()) {
+        if (image.withFingerprint(identity().fingerprint(message.getSchema(), schema)).findFirst().isEmpty()) {
             schema.checkNew();
         }
         return CheckSchemaResponse.newBuilder()
@@ -148,7 +158,8 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed) {
         return new CompatibilityCheck(
                         Subjects.effective(image, subject).getCompatibility(),
                         parsed,
-                        request.loop().clock())
+                        request.loop().clock(),
+                        checkpoint)
                 .problems(schema, versions);
     }
 

@@ -6,12 +6,15 @@ import java.util.concurrent.Executor;
 /**
  * What a node gives to work on schemas. The executors' queues need no bounds of their own.
  *
- * @param registry parses and compares schemas
+ * @param registry parses and compares schemas, on {@link #REGISTRY_THREADS} threads
  * @param validation checks the content of records
  * @param cacheBytes for parsed schemas
  * @param recordBytesMax the largest key or value whose content is checked
  */
-public record SchemaResources(Executor registry, Executor validation, long cacheBytes, int recordBytesMax) {
+public record SchemaResources(Executor registry, Executor validation, int validationThreads, long cacheBytes, int recordBytesMax) {
+    /** One stays free for quick calls. */
+    public static final int REGISTRY_THREADS = 2;
+
     /** A parsed JSON record takes up to this many times its size. */
     private static final int BYTES_PER_RECORD_BYTE = 30;
 
@@ -19,7 +22,7 @@ public record SchemaResources(Executor registry, Executor validation, long cache
         long recordBytes =
                 Math.max(BatchSizes.BYTES_DEFAULT, heapBytes / 4 / BYTES_PER_RECORD_BYTE / validationThreads);
         return new SchemaResources(
-                registry, validation, heapBytes / 16, (int) Math.min(BatchSizes.BYTES_MAX, recordBytes));
+                registry, validation, validationThreads, heapBytes / 16, (int) Math.min(BatchSizes.BYTES_MAX, recordBytes));
     }
 
     /** For a broker without threads of its own, as in a simulation. */

@@ -1,5 +1,8 @@
 package io.lograft.broker.schema;
 
+import java.util.List;
+import java.util.function.Function;
+import io.lograft.schema.model.Steps;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -36,7 +39,8 @@ public final class SchemaValidation {
     private final MetadataView view;
     private final Barrier barrier;
     private final ParsedSchemas parsed;
-    private final SchemaResources resources;
+    private final FairThreads threads;
+    private final int recordBytesMax;
     private final ThreadLocal<RecordScanner> scanners = ThreadLocal.withInitial(RecordScanner::new);
 
     /** As {@link ProduceReply#refusedRecords}. */
@@ -48,7 +52,8 @@ public final class SchemaValidation {
         this.view = view;
         this.barrier = barrier;
         this.parsed = parsed;
-        this.resources = resources;
+        this.threads = new FairThreads(resources.validation(), resources.validationThreads());
+        this.recordBytesMax = resources.recordBytesMax();
     }
 
     /** The verdict on any batch for the topic; null if each needs a {@link #check}. */
@@ -97,24 +102,31 @@ public final class SchemaValidation {
             then.accept(failing(retry("the topic has been deleted")), false);
             return;
         }
-        BatchSchemas check = new BatchSchemas(
-                Stream.of(SchemaConfigs.KEY, SchemaConfigs.VALUE)
-                        .filter(side -> side.validation(topic.configs()) != Validation.NONE)
-                        .map(side -> new PartCheck(side, topic, image.schemas(), parsed, resources.recordBytesMax()))
-                        .toList(),
-                () -> {
+        List<SchemaConfigs.Side> sides = Stream.of(SchemaConfigs.KEY, SchemaConfigs.VALUE)
+                .filter(side -> side.validation(topic.configs()) != Validation.NONE)
+                .toList();
+        Function<Runnable, Runnable> work = checkpoint -> {
+            BatchSchemas check = new BatchSchemas(
+                    sides.stream()
+                            .map(side -> new PartCheck(side, topic, image.schemas(), parsed, recordBytesMax))
+                            .toList(),
+                    checkpoint);
+            Verdict verdict = scan(check, batch, topic);
+            return () -> then.accept(verdict, check.hasUnknownSchema());
+        };
+        if (sides.stream().noneMatch(side -> PartCheck.parses(side, topic))) {
+            work.apply(Steps.UNINTERRUPTED).run();
+            return;
+        }
+        var unused = threads.of(id, loop.clock())
+                .run(turn -> work.apply(() -> {
                     if (loop.clock().monotonicMs() > deadlineMs) {
                         throw retry("that took more than " + CHECK_LIMIT_MS + " ms on this node");
                     }
-                });
-        if (!check.parses()) {
-            then.accept(scan(check, batch, topic), check.hasUnknownSchema());
-            return;
-        }
-        resources.validation().execute(() -> {
-            Verdict verdict = scan(check, batch, topic);
-            loop.execute(() -> then.accept(verdict, check.hasUnknownSchema()));
-        });
+                    turn.run();
+                }))
+                .whenComplete((answer, defect) ->
+                        loop.execute(defect == null ? answer : () -> then.accept(defective(topic, defect), false)));
     }
 
     /** A batch that cannot be scanned is refused. The leader's own checks go first, and explain a malformed one. */
@@ -131,10 +143,14 @@ public final class SchemaValidation {
         } catch (LograftException refused) {
             return failing(refused);
         } catch (RuntimeException | StackOverflowError defect) {
-            LOG.error("A batch for the topic {} could not be validated.", topic.name(), defect);
-            return failing(new LograftException(
-                    ErrorCode.INVALID_BATCH, "the batch could not be validated; the node's log has the details"));
+            return defective(topic, defect);
         }
+    }
+
+    private static Verdict defective(TopicImage topic, Throwable defect) {
+        LOG.error("A batch for the topic {} could not be validated.", topic.name(), defect);
+        return failing(new LograftException(
+                ErrorCode.INVALID_BATCH, "the batch could not be validated; the node's log has the details"));
     }
 
     private static Verdict failing(LograftException why) {

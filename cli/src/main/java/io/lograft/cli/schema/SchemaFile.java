@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** A subject and a schema in a file. */
 public final class SchemaFile {
     private static final Pattern REFERENCE = Pattern.compile("([^=]+)=(.+?)(?::([1-9][0-9]{0,8}))?");
+    private static final Pattern JSON_START = Pattern.compile("(?s)(?:\\s|//[^\\n]*+|/\\*.*?\\*/)*+[{\\[\"]");
     private static final Set<String> AVRO_ONLY =
             Set.of("record", "enum", "fixed", "map", "int", "long", "float", "double", "bytes");
 
@@ -79,10 +80,10 @@ public final class SchemaFile {
         if (name.endsWith(".avsc")) {
             return SchemaType.SCHEMA_TYPE_AVRO;
         }
-        if (name.endsWith(".proto") || (!name.endsWith(".json") && !text.strip().matches("(?s)[{\\[\"].*"))) {
+        if (name.endsWith(".proto") || (!name.endsWith(".json") && !JSON_START.matcher(text).lookingAt())) {
             return SchemaType.SCHEMA_TYPE_PROTOBUF;
         }
-        JsonNode json = JsonText.schema(text);
+        JsonNode json = JsonText.commentedSchema(text);
         return json.isTextual()
                         || json.isArray()
                         || AVRO_ONLY.contains(json.path("type").asText())

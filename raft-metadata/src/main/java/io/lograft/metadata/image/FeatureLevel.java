@@ -62,6 +62,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every node knows schemas, and validates records against them. */
     public static final int SCHEMAS = 9;
 
+    /** From here on every node parses all that protoc does, and resolves a reference in the scope of its schema. */
+    public static final int SCHEMA_GRAMMARS = 10;
+
     /** From here on every broker runs cluster links, and keeps mirrored topics read-only. */
     public static final int LINKS = 9;
 

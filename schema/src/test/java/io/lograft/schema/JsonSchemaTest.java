@@ -80,9 +80,9 @@ class JsonSchemaTest {
     @Test
     void theBudgetIsForTheWholeRecord() {
         Resolved slow = json("{'items':{'pattern':'^(?:(a+)+\\\\1b|a*)$'}}");
-        String text = "'" + "a".repeat(7) + "'";
+        String text = "'" + "a".repeat(10) + "'";
         assertEquals("[" + text + "]", roundTrip(slow, "[" + text + "]"));
-        assertFails("too many steps", () -> roundTrip(slow, "[" + (text.replace("a'", "aaa'") + ",").repeat(100) + "1]"));
+        assertFails("too many steps", () -> roundTrip(slow, "[" + (text + ",").repeat(100) + "1]"));
     }
 
     @ParameterizedTest

@@ -91,12 +91,9 @@ final class ChoiceRules {
                             "no branch of the reader's " + reader.keyword() + " accepts the writer's " + writer.kind()));
         }
         boolean unambiguous = reader.keyword().equals("anyOf")
-                || candidates.stream()
-                                .filter(other -> !excludes(other, writer))
-                                .limit(2)
-                                .count()
-                        <= 1;
-        return unambiguous
+                || candidates.stream().filter(other -> other.equals(accepting.get()) || !excludes(other, writer)).limit(2).count() == 1
+|| excludes(accepting.get(), writer);
+return unambiguous
                 ? List.of()
                 : problem(
                         "ONE_OF_AMBIGUOUS",

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * The path of a problem starts at the value that was checked.
  */
 final class Inclusion {
-    private static final List<String> CONTAINS_COUNTS = List.of("minContains", "maxContains");
+    private static final int STEPS_PER_SCHEMA = 4;
+private static final List<String> CONTAINS_COUNTS = List.of("minContains", "maxContains");
 
     private final Lookups lookups;
     private final Equivalence equivalence;
@@ -96,6 +97,7 @@ final class Inclusion {
     }
 
     private List<Incompatibility> ownKeywords(Node reader, Shape writer) {
+lookups.steps().take(STEPS_PER_SCHEMA);
         List<Incompatibility> problems = new ArrayList<>(values(reader, writer));
         for (String keyword : Scalars.narrowed(reader, writer, lookups)) {
             problems.addAll(

@@ -57,7 +57,7 @@ final class Node {
 
     /** Missing if the schema lacks the keyword, or its draft ignores it. */
     JsonNode get(String keyword) {
-        if (!json.has(keyword)) {
+        if (keyword.isEmpty() || !json.has(keyword)) {
             return MissingNode.getInstance();
         }
         boolean ignored = (Keywords.isOnlyReference(json, draft) && !keyword.equals("$ref"))

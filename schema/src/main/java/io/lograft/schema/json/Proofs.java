@@ -50,9 +50,7 @@ final class Proofs<P> {
         steps.take();
         Claim claim = claims.get(key);
         if (claim == null) {
-            for (int i = 0; i < STEPS_PER_CLAIM; i++) {
-                steps.take();
-            }
+            steps.take(STEPS_PER_CLAIM);
             claim = new Claim(proof);
             claims.put(key, claim);
             if (depth < DEPTH_MAX) {

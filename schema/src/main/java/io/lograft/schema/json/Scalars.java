@@ -30,7 +30,8 @@ final class Scalars {
             case NULL, BOOLEAN -> List.of();
         };
         return keywords.stream()
-                .filter(keyword -> !holds(keyword, reader, writer, lookups))
+                .filter(keyword -> reader.has(keyword) || reader.has(exclusive(keyword)))
+.filter(keyword -> !holds(keyword, reader, writer, lookups))
                 .toList();
     }
 
@@ -107,13 +108,21 @@ final class Scalars {
     private static Stream<Bound> bounds(Node schema, String keyword) {
         JsonNode plain = schema.get(keyword);
         // Draft 4 has a flag where later drafts have a second number.
-        JsonNode exclusive =
-                keyword.endsWith("imum") ? schema.get("exclusiveM" + keyword.substring(1)) : MissingNode.getInstance();
+        JsonNode exclusive = schema.get(exclusive(keyword));
         return Stream.concat(
                 Stream.of(plain)
                         .filter(JsonNode::isNumber)
                         .map(number -> bound(keyword, decimal(number), exclusive.booleanValue())),
                 Stream.of(exclusive).filter(JsonNode::isNumber).map(number -> bound(keyword, decimal(number), true)));
+    }
+
+    /** Names no keyword unless this one bounds numbers. */
+    private static String exclusive(String keyword) {
+        return switch (keyword) {
+            case "minimum" -> "exclusiveMinimum";
+            case "maximum" -> "exclusiveMaximum";
+            default -> "";
+        };
     }
 
     private static Bound bound(String keyword, BigDecimal value, boolean exclusive) {

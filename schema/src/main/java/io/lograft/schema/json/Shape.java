@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * the members' own keywords count. A union says nothing until the shape is split by it.
  */
 final class Shape {
+    private static final int SPLITS_MAX = 16;
+
     private final Lookups lookups;
     private final Kind kind;
     private final Optional<JsonNode> value;
@@ -127,8 +129,10 @@ final class Shape {
         return layers.stream().noneMatch(layer -> choice.equals(layer.decided));
     }
 
+    /** Each split repeats a whole check, and their combinations multiply, so only the first few are offered. */
     Optional<Choice> openUnion() {
         return Stream.of("anyOf", "oneOf")
+        .filter(keyword -> layers.size() <= SPLITS_MAX)
                 .flatMap(keyword -> having(keyword).stream().map(owner -> new Choice(owner, keyword)))
                 .filter(this::isOpen)
                 .findFirst();

@@ -48,6 +48,10 @@ public final class Steps {
         takeSmall(SMALL_PER_STEP);
     }
 
+    public void take(int count) {
+        takeSmall((long) count * SMALL_PER_STEP);
+    }
+
     public void takeSmall(long count) {
         left -= count;
         if (left < 0) {

@@ -1,7 +1,7 @@
 package io.lograft.schema;
 
-import io.lograft.schema.model.Steps;
 import io.lograft.proto.v1.SchemaCompatibility;
+import io.lograft.schema.model.Steps;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -92,7 +92,8 @@ final class References {
     private void visit(Schema schema, Map<String, Source> scope) {
         for (SchemaReference reference : schema.getReferencesList()) {
             SchemaVersion version = find(reference);
-            Object key = key(reference.toBuilder().setVersion(version.getVersion()).build());
+            Object key =
+                    key(reference.toBuilder().setVersion(version.getVersion()).build());
             Source source = visited.get(key);
             if (source == null) {
                 Map<String, Source> inner = scope();

@@ -1,38 +1,29 @@
 package io.lograft.schema;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import io.lograft.schema.model.Reading;
-import io.lograft.schema.model.Source;
-import io.lograft.schema.model.Steps;
-import io.lograft.schema.model.RecordMismatch;
 import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.text.Values;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaReference;
 import io.lograft.proto.v1.SchemaType;
-import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.avro.AvroSchema;
 import io.lograft.schema.json.JsonSchema;
 import io.lograft.schema.model.Incompatibility;
 import io.lograft.schema.model.Limits;
 import io.lograft.schema.model.ParsedSchema;
+import io.lograft.schema.model.Reading;
+import io.lograft.schema.model.RecordMismatch;
+import io.lograft.schema.model.Source;
+import io.lograft.schema.model.Steps;
 import io.lograft.schema.protobuf.ProtobufSchema;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A schema that is parsed with its references. Thread-safe. */
 public final class Resolved {
@@ -120,7 +111,9 @@ public final class Resolved {
         }
         return switch (type) {
             case SCHEMA_TYPE_AVRO, SCHEMA_TYPE_UNSPECIFIED ->
-                new AvroSchema(text, closure.inOrder().stream().map(Source::text).distinct().toList());
+                new AvroSchema(
+                        text,
+                        closure.inOrder().stream().map(Source::text).distinct().toList());
             case SCHEMA_TYPE_PROTOBUF -> new ProtobufSchema(closure.root(), reading);
             case SCHEMA_TYPE_JSON -> new JsonSchema(closure.root());
             case UNRECOGNIZED ->
@@ -166,7 +159,12 @@ public final class Resolved {
     /** Throws for mistakes that only a new schema is refused for. */
     public void checkNew() {
         if (obsolete != null) {
-            throw Limits.invalid(obsolete + "; the schema and its references may name different versions of one schema");
+            throw Limits.invalid(
+                    obsolete + "; the schema and its references may name different versions of one schema");
+        }
+        if (heapBytes > Limits.HEAP_BYTES_MAX) {
+            throw Limits.invalid("the schema and its references would take " + heapBytes
+                    + " bytes of memory, and at most " + Limits.HEAP_BYTES_MAX + " are allowed; simplify them");
         }
         withinStack(() -> {
             parsed.checkNew();

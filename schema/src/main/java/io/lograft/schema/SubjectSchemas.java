@@ -33,7 +33,9 @@ public final class SubjectSchemas {
                 Descriptor message = file.descriptor().getMessageTypes().get(0);
                 // Records of an old shape come again after a restart, and must not add a version.
                 Schema alike = protobuf(type, List.of(message));
-                if (Resolved.of(alike, source).fingerprint().equals(version.get().fingerprint())) {
+                if (Resolved.of(alike, source)
+                        .fingerprint()
+                        .equals(version.get().fingerprint())) {
                     return alike;
                 }
                 earlier.add(message);

@@ -1,6 +1,5 @@
 package io.lograft.schema;
 
-import java.util.List;
 import static io.lograft.schema.TestSchemas.assertFails;
 import static io.lograft.schema.TestSchemas.avro;
 import static io.lograft.schema.TestSchemas.pick;
@@ -20,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -65,7 +65,9 @@ class AvroTest {
     void aFileMayHaveCommentsAndAByteOrderMark() {
         assertEquals(
                 "{\"type\":\"int\"}",
-                avro("\uFEFF/* Licence */\r\n{'type': // why\r\n 'int'} // end").parsed().text());
+                avro("\uFEFF/* Licence */\r\n{'type': // why\r\n 'int'} // end")
+                        .parsed()
+                        .text());
     }
 
     @Test

@@ -37,6 +37,7 @@ class JsonEvolutionTest {
         'unevaluatedItems':false,'prefixItems':[CLOSED]
         'if':{'required':['a']},'then':{'properties':{'b':CLOSED}},'else':{'properties':{'c':CLOSED}}
         'contains':CLOSED
+        'oneOf':[CLOSED,{'additionalProperties':false,'properties':{'other':{}}}]
         'dependentSchemas':{'a':{'properties':{'b':CLOSED}}}
         'patternProperties':{'^(?!x)':CLOSED}
         """)
@@ -76,24 +77,27 @@ class JsonEvolutionTest {
                 shared + "'type':'object','oneOf':["
                         + joined(
                                 size,
-                                i -> "{'required':['kind'],'properties':{'kind':{'const':" + i + "},'a':" + SHARED + "}}")
+                                i -> "{'required':['kind'],'properties':{'kind':{'const':" + i + "},'a':" + SHARED
+                                        + "}}")
                         + "]";
             case "named" ->
                 shared + "'type':'object','oneOf':["
                         + joined(
                                 size,
-                                i -> "{'required':['k" + i + "'],'additionalProperties':false,'properties':{'k" + i + "':"
-                                        + SHARED + "}}")
+                                i -> "{'required':['k" + i + "'],'additionalProperties':false,'properties':{'k" + i
+                                        + "':" + SHARED + "}}")
                         + "]";
             case "conditions" ->
                 shared + "'type':'object','allOf':["
                         + joined(
                                 size,
-                                i -> "{'if':{'required':['k" + i + "']},'then':{'properties':{'a" + i + "':" + SHARED + "}}}")
+                                i -> "{'if':{'required':['k" + i + "']},'then':{'properties':{'a" + i + "':" + SHARED
+                                        + "}}}")
                         + "]";
             case "unions" ->
                 shared + "'type':'object','properties':{'a':" + SHARED + "},'allOf':["
-                        + joined(size, i -> "{'anyOf':[{'required':['a" + i + "']},{'required':['b" + i + "']}]}") + "]";
+                        + joined(size, i -> "{'anyOf':[{'required':['a" + i + "']},{'required':['b" + i + "']}]}")
+                        + "]";
             case "parts" ->
                 shared + "'allOf':[" + joined(size, i -> "{'properties':{'a" + i + "':" + SHARED + "}}") + "]";
             default -> "'anyOf':[CLOSED," + joined(size, i -> "{'const':" + i + "}") + "]";

@@ -1,6 +1,5 @@
 package io.lograft.schema;
 
-import java.nio.charset.StandardCharsets;
 import static io.lograft.schema.TestSchemas.assertFails;
 import static io.lograft.schema.TestSchemas.json;
 import static io.lograft.schema.TestSchemas.pick;
@@ -13,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.schema.model.RecordMismatch;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -90,14 +90,17 @@ class JsonSchemaTest {
     void aCheckpointStopsTheCheckWithinARecord(String schema) {
         byte[] record = TestSchemas.quoted("['" + "a".repeat(10_000) + "'" + ",''".repeat(1_000) + "]")
                 .getBytes(StandardCharsets.UTF_8);
-        assertThrows(IllegalStateException.class, () -> type(json(schema)).validate(ByteBuffer.wrap(record), () -> {
-            throw new IllegalStateException();
-        }));
+        assertThrows(
+                IllegalStateException.class,
+                () -> type(json(schema)).validate(ByteBuffer.wrap(record), () -> {
+                    throw new IllegalStateException();
+                }));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {'properties':{'a':{'pattern':'a++'}}}                            | the pattern 'a++'
+        {'$schema':'https://example.org/dialect'}                         | is not supported
         {'items':{'patternProperties':{'(':{}}}}                          | the pattern '('
         {'properties':{'a':{'anyOf':[{'not':{'$ref':'#/properties/a'}}]}}} | leads back to itself
         """)
@@ -242,7 +245,13 @@ class JsonSchemaTest {
                         case "allOf", "anyOf", "oneOf" -> "[" + child.get() + "," + child.get() + "]";
                         case "items" -> random.nextBoolean() ? child.get() : "[" + child.get() + "]";
                         case "if" -> child.get() + ",'" + pick(random, "then", "else") + "':" + child.get();
-                        case "additionalProperties", "additionalItems", "not", "propertyNames", "contains", "unevaluatedProperties", "unevaluatedItems" -> child.get();
+                        case "additionalProperties",
+                                "additionalItems",
+                                "not",
+                                "propertyNames",
+                                "contains",
+                                "unevaluatedProperties",
+                                "unevaluatedItems" -> child.get();
                         default -> pick(random, "1", "2");
                     });
         }

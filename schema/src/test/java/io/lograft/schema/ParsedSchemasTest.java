@@ -1,6 +1,7 @@
 package io.lograft.schema;
 
 import static io.lograft.proto.v1.SchemaType.SCHEMA_TYPE_JSON;
+import static io.lograft.schema.TestSchemas.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,17 @@ class ParsedSchemasTest {
             cache.byId(id + i % 2);
         }
         return registry.reads() - before;
+    }
+
+    @Test
+    void aSchemaThatWouldFillTheHeapIsRefused() {
+        assertFails("bytes of memory", TestSchemas.json("{'allOf':[" + "{},".repeat(150_000) + "{}]}")::checkNew);
+        String scope = "n".repeat(100_000);
+        assertFails("full names", () -> TestSchemas.proto("package " + scope + ";" + "message M {}".repeat(1_000)));
+        assertFails(
+                "full names",
+                () -> TestSchemas.avro("{'type':'record','name':'R','namespace':'" + scope + "','fields':["
+                        + "{'name':'f','type':'R'},".repeat(1_000) + "{}]}"));
     }
 
     @Test

@@ -53,13 +53,15 @@ class PatternTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"(a", "a)", "[a", "*a", "a++", "a{2,1}", "[b-a]", "\\2(a)", "(?>a)", "\\Z", "\\p{Nope}", "\\"})
+    @ValueSource(
+            strings = {"(a", "a)", "[a", "*a", "a++", "a{2,1}", "[b-a]", "\\2(a)", "(?>a)", "\\Z", "\\p{Nope}", "\\"})
     void aMistakeIsNamed(String pattern) {
         assertFails("is invalid at character", () -> new EcmaPattern(pattern));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"^(a+)+$", "^([a-z]{1,50} ?){1,100000}$", "^(a|aa)*$", "(?=(a*)*c)", "^(.|\\n)*c", "a.*a.*c"})
+    @ValueSource(
+            strings = {"^(a+)+$", "^([a-z]{1,50} ?){1,100000}$", "^(a|aa)*$", "(?=(a*)*c)", "^(.|\\n)*c", "a.*a.*c"})
     void whatMakesBacktrackingExplodeTakesAFewStepsForEachCharacter(String pattern) {
         int[] checkpoints = {0};
         String value = "a".repeat(100_000) + "!";

@@ -52,6 +52,7 @@ class ProtoGrammarTest {
         optional double a = 1 [default = - 1e+10];                     | optional double a = 1 [default = -10000000000];
         optional double a = 1 [default = 0x10];                        | optional double a = 1 [default = 16];
         option (opt) = { o < d: 1e+2 >; s: "a" "b", s: ["c"] [x]: 1 }; | option (opt).o.d = 100; option (opt).s = "ab"; option (opt).s = "c"; option (opt).(x) = 1;
+        option (opt).d = -nan;                                         | option (opt).d = nan;
         message map {} optional map option = 1;                        | message map {} optional .M.map option = 1;
         enum E { A = -0x1; reserved -5 to -3; }                        | enum E { reserved -5 to -3; A = -1; }
         """)
@@ -65,7 +66,8 @@ class ProtoGrammarTest {
     void aFileMayComeFromWindows() {
         assertEquals(
                 parse("syntax = 'proto3'; message M {}").fingerprint(),
-                parse("\uFEFF// é\r\nsyntax = 'proto3';\r\nmessage M {\r\n}\r\n").fingerprint());
+                parse("\uFEFF// é\r\nsyntax = 'proto3';\r\nmessage M {\r\n}\r\n")
+                        .fingerprint());
     }
 
     @Test
@@ -73,10 +75,16 @@ class ProtoGrammarTest {
         String text = "message M { repeated group B = 2 { required int32 n = 3; } message N {}"
                 + " oneof o { group Z = 5 {} group A = 4 {} } }";
         Resolved schema = parse(text);
-        assertEquals("M.Z", parse(schema.parsed().normalized()).parsed().recordType(List.of(0, 2)).name());
+        assertEquals(
+                "M.Z",
+                parse(schema.parsed().normalized())
+                        .parsed()
+                        .recordType(List.of(0, 2))
+                        .name());
         assertEquals("13180714", HexFormat.of().formatHex(type(schema).fromJson("{\"b\":[{\"n\":7}]}")));
-        assertFails("field 'b': the group does not end", () -> type(schema)
-                .validate(ByteBuffer.wrap(HexFormat.of().parseHex("131807"))));
+        assertFails(
+                "field 'b': the group does not end",
+                () -> type(schema).validate(ByteBuffer.wrap(HexFormat.of().parseHex("131807"))));
         assertEquals("M.B.n:FIELD_KIND_CHANGED", verdict(parse(text.replace("int32", "string")), schema));
     }
 
@@ -95,8 +103,19 @@ class ProtoGrammarTest {
     }
 
     @Test
+    void aFeatureMayBeAnExtension() {
+        assertTrue(parse("""
+                edition = "2023";
+                import "google/protobuf/descriptor.proto";
+                extend google.protobuf.FeatureSet { bool own = 9995; }
+                message M { option features.(own) = true; }""").parsed().normalized().contains("[own]: true"));
+    }
+
+    @Test
     void whatOnlyConfluentsParserAcceptsIsStillRead() {
-        assertEquals("{'a':1}", roundTrip(parse("syntax = 'proto3'; message M { int32 a = 1 [json_name = a]; }"), "{'a':1}"));
+        assertEquals(
+                "{'a':1}",
+                roundTrip(parse("syntax = 'proto3'; message M { int32 a = 1 [json_name = a]; }"), "{'a':1}"));
     }
 
     @Test

@@ -32,8 +32,8 @@ class ReferencesTest {
         String part = "{'properties':{'id':{'$ref':'types.json'},'key':{'$ref':'https://example.org/types'}}}";
         json("billing", part, "types.json=numbers");
         json("shipping", part, "types.json=texts");
-        Resolved order = json(
-                "order", "{'properties':{'bill':{'$ref':'b'},'ship':{'$ref':'s'}}}", "b=billing", "s=shipping");
+        Resolved order =
+                json("order", "{'properties':{'bill':{'$ref':'b'},'ship':{'$ref':'s'}}}", "b=billing", "s=shipping");
         order.checkNew();
         String valid = "{'bill':{'id':1,'key':1},'ship':{'id':'x','key':'x'}}";
         assertEquals(valid, roundTrip(order, valid));
@@ -73,7 +73,10 @@ class ReferencesTest {
         avro("new", "{'type':'record','name':'Id','fields':[{'name':'v','type':'string'}]}");
         avro("bill", "{'type':'record','name':'Bill','fields':[{'name':'id','type':'Id'}]}", "Id=old");
         Resolved order = avro(
-                "order", "{'type':'record','name':'Order','fields':[{'name':'b','type':'Bill'}]}", "Id=new", "Bill=bill");
+                "order",
+                "{'type':'record','name':'Order','fields':[{'name':'b','type':'Bill'}]}",
+                "Id=new",
+                "Bill=bill");
         assertFails("different versions", order::checkNew);
         assertEquals("{'b':{'id':{'v':'x'}}}", roundTrip(order, "{'b':{'id':{'v':'x'}}}"));
     }

@@ -25,9 +25,7 @@ class SubjectSchemasTest {
         return DataType.struct(Stream.of(columns)
                 .map(column -> column.split("\\.", -1))
                 .map(parts -> new Field(
-                        parts[0],
-                        parts.length == 1 ? DataType.of(Kind.INT32) : table(parts[1].split(",", -1)),
-                        false))
+                        parts[0], parts.length == 1 ? DataType.of(Kind.INT32) : table(parts[1].split(",", -1)), false))
                 .toList());
     }
 
@@ -40,13 +38,19 @@ class SubjectSchemasTest {
         Resolved schema = registry.add("t", next(table(columns)));
         versions.forEach(old -> assertEquals(List.of(), schema.problemsReading(old)));
         versions.add(schema);
-        return numbers(((ProtobufSchema) schema.parsed()).descriptor().getMessageTypes().get(0));
+        return numbers(((ProtobufSchema) schema.parsed())
+                .descriptor()
+                .getMessageTypes()
+                .get(0));
     }
 
     private static String numbers(Descriptor message) {
         return message.getFields().stream()
-                .map(field -> field.getName() + field.getNumber()
-                        + (field.getType() == FieldDescriptor.Type.MESSAGE ? "(" + numbers(field.getMessageType()) + ")" : ""))
+                .map(field -> field.getName()
+                        + field.getNumber()
+                        + (field.getType() == FieldDescriptor.Type.MESSAGE
+                                ? "(" + numbers(field.getMessageType()) + ")"
+                                : ""))
                 .collect(Collectors.joining(" "));
     }
 

@@ -46,7 +46,8 @@ final class TestRegistry implements SchemaSource {
     @Override
     public SchemaVersion version(String subject, int number) {
         return versions.stream()
-                .filter(version -> version.getSubject().equals(subject) && (number < 0 || version.getVersion() == number))
+                .filter(version ->
+                        version.getSubject().equals(subject) && (number < 0 || version.getVersion() == number))
                 .reduce((older, newer) -> newer)
                 .orElseThrow(() -> new LograftException(ErrorCode.UNKNOWN_SCHEMA_VERSION, "no such version"));
     }

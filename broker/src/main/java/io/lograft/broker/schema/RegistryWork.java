@@ -1,8 +1,5 @@
 package io.lograft.broker.schema;
 
-import java.util.Map;
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -14,14 +11,15 @@ import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.Error;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the registry's calls on current metadata, within a bound, and turns what they throw into errors. Thread-safe. */
 final class RegistryWork {

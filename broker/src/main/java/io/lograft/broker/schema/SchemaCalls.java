@@ -38,7 +38,6 @@ import io.lograft.schema.ParsedSchemas;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -95,13 +94,15 @@ public final class SchemaCalls {
                         RequestKind.LOOKUP_SCHEMA,
                         message -> subject(message.getSubject()),
                         LookupSchemaResponse.getDefaultInstance(),
-                        (message, request) -> read(worker(message.getSubject(), request), SchemaReads::lookup).apply(message, request)),
+                        (message, request) -> read(worker(message.getSubject(), request), SchemaReads::lookup)
+                                .apply(message, request)),
                 row(
                         Rpc.CHECK_SCHEMA,
                         RequestKind.CHECK_SCHEMA,
                         message -> subject(message.getSubject()),
                         CheckSchemaResponse.getDefaultInstance(),
-                        (message, request) -> read(worker(message.getSubject(), request), true, SchemaReads::check).apply(message, request)),
+                        (message, request) -> read(worker(message.getSubject(), request), true, SchemaReads::check)
+                                .apply(message, request)),
                 row(
                         Rpc.GET_SCHEMA,
                         RequestKind.GET_SCHEMA,
@@ -114,7 +115,8 @@ public final class SchemaCalls {
                         message -> subject(message.getSubject()),
                         GetSchemaVersionResponse.getDefaultInstance(),
                         (message, request) -> read(
-                                        message.getSerialized() ? worker(message.getSubject(), request) : AT_ONCE, SchemaReads::version)
+                                        message.getSerialized() ? worker(message.getSubject(), request) : AT_ONCE,
+                                        SchemaReads::version)
                                 .apply(message, request)),
                 row(
                         Rpc.LIST_SCHEMA_VERSIONS,
@@ -195,13 +197,15 @@ public final class SchemaCalls {
                 worker,
                 request.loop(),
                 onlyCurrent,
-                (image, checkpoint) -> answer.apply(new SchemaReads(image.schemas(), request, parsed, checkpoint), message));
+                (image, checkpoint) ->
+                        answer.apply(new SchemaReads(image.schemas(), request, parsed, checkpoint), message));
     }
 
     /** An ID never changes its meaning, so one that is found needs no barrier. */
     private CompletableFuture<GetSchemaResponse> get(GetSchemaRequest message, Request request) {
         Worker worker = message.getSerialized() ? worker("", request) : AT_ONCE;
-        return worker.run(checkpoint -> new SchemaReads(view.image().schemas(), request, parsed, checkpoint).get(message))
+        return worker.run(
+                        checkpoint -> new SchemaReads(view.image().schemas(), request, parsed, checkpoint).get(message))
                 .exceptionallyComposeAsync(
                         missing -> read(worker, SchemaReads::get).apply(message, request), request.loop());
     }
@@ -211,7 +215,8 @@ public final class SchemaCalls {
         return work.run(
                         worker(message.getSubject(), request),
                         request.loop(),
-                        (image, checkpoint) -> Registration.check(image, message, new SchemaReads(image.schemas(), request, parsed, checkpoint)))
+                        (image, checkpoint) -> Registration.check(
+                                image, message, new SchemaReads(image.schemas(), request, parsed, checkpoint)))
                 .thenCompose(checked -> checked.known()
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> change(

@@ -145,7 +145,9 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed, Run
                 ? List.of(Subjects.version(image, subject, message.getVersion(), false))
                 : Subjects.toCompare(image, subject);
         Resolved schema = resolve(message.getSchema());
-        if (image.withFingerprint(identity().fingerprint(message.getSchema(), schema)).findFirst().isEmpty()) {
+        if (image.withFingerprint(identity().fingerprint(message.getSchema(), schema))
+                .findFirst()
+                .isEmpty()) {
             schema.checkNew();
         }
         return CheckSchemaResponse.newBuilder()

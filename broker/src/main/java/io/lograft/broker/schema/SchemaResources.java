@@ -11,7 +11,8 @@ import java.util.concurrent.Executor;
  * @param cacheBytes for parsed schemas
  * @param recordBytesMax the largest key or value whose content is checked
  */
-public record SchemaResources(Executor registry, Executor validation, int validationThreads, long cacheBytes, int recordBytesMax) {
+public record SchemaResources(
+        Executor registry, Executor validation, int validationThreads, long cacheBytes, int recordBytesMax) {
     /** One stays free for quick calls. */
     public static final int REGISTRY_THREADS = 2;
 
@@ -21,8 +22,8 @@ public record SchemaResources(Executor registry, Executor validation, int valida
     public static SchemaResources of(Executor registry, Executor validation, int validationThreads, long heapBytes) {
         long recordBytes =
                 Math.max(BatchSizes.BYTES_DEFAULT, heapBytes / 4 / BYTES_PER_RECORD_BYTE / validationThreads);
-        return new SchemaResources(
-                registry, validation, validationThreads, heapBytes / 16, (int) Math.min(BatchSizes.BYTES_MAX, recordBytes));
+        return new SchemaResources(registry, validation, validationThreads, heapBytes / 16, (int)
+                Math.min(BatchSizes.BYTES_MAX, recordBytes));
     }
 
     /** For a broker without threads of its own, as in a simulation. */

@@ -1,8 +1,5 @@
 package io.lograft.broker.schema;
 
-import java.util.List;
-import java.util.function.Function;
-import io.lograft.schema.model.Steps;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -18,10 +15,13 @@ import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordScanner;
 import io.lograft.schema.ParsedSchemas;
+import io.lograft.schema.model.Steps;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;

@@ -21,7 +21,8 @@ class IdentityTest {
     private static final Schema ESCAPED = proto("optional string unit = 1 [default = \"\\342\\202\\254\"];");
 
     /** What release 0.2.0 computed for that text. */
-    private static final ByteString RELEASED = ByteString.fromHex("00");
+    private static final ByteString RELEASED =
+            ByteString.fromHex("b78ec958e5306b67bcc8c9deb546185ec0a6bd381208917e761797eeb11de82d");
 
     private SchemaImage image = SchemaImage.EMPTY;
     private final ImageSource source = new ImageSource(() -> image, subject -> {});

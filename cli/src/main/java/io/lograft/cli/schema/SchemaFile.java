@@ -80,7 +80,8 @@ public final class SchemaFile {
         if (name.endsWith(".avsc")) {
             return SchemaType.SCHEMA_TYPE_AVRO;
         }
-        if (name.endsWith(".proto") || (!name.endsWith(".json") && !JSON_START.matcher(text).lookingAt())) {
+        if (name.endsWith(".proto")
+                || (!name.endsWith(".json") && !JSON_START.matcher(text).lookingAt())) {
             return SchemaType.SCHEMA_TYPE_PROTOBUF;
         }
         JsonNode json = JsonText.commentedSchema(text);

@@ -1,6 +1,5 @@
 package io.lograft.connect.converter;
 
-import io.lograft.schema.SubjectSchemas;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
@@ -9,6 +8,7 @@ import io.lograft.schema.Frame;
 import io.lograft.schema.ParsedSchemas;
 import io.lograft.schema.PlainJson;
 import io.lograft.schema.Resolved;
+import io.lograft.schema.SubjectSchemas;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.DataType.Kind;
 import io.lograft.schema.model.RecordMismatch;
@@ -213,8 +213,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
 
     private Writer writer(String topic, DataType source) {
         String name = recordType(PlainJson.schema(language, source)).name();
-        if (!strategy.equals(TOPIC_NAME)
-                && (source.kind() != Kind.STRUCT || name.isEmpty())) {
+        if (!strategy.equals(TOPIC_NAME) && (source.kind() != Kind.STRUCT || name.isEmpty())) {
             throw new DataException(
                     "a record for " + topic + " has no name, which " + strategy + " needs; use " + TOPIC_NAME);
         }

@@ -1,8 +1,8 @@
 package io.lograft.schema.avro;
 
-import io.lograft.schema.model.Steps;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.Incompatibility;
+import io.lograft.schema.model.Steps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.lograft.schema.avro;
 
-import io.lograft.schema.model.Steps;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.Incompatibility;
@@ -10,12 +10,14 @@ import io.lograft.schema.model.Limits;
 import io.lograft.schema.model.ParsedSchema;
 import io.lograft.schema.model.RecordText;
 import io.lograft.schema.model.RecordType;
+import io.lograft.schema.model.Steps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +31,48 @@ public final class AvroSchema implements ParsedSchema, RecordType {
             .thenComparing(Comparator.naturalOrder());
 
     private static final long BYTES_MIN = 4 << 10;
-    private static final long BYTES_PER_CHAR = 30;
+    private static final long BYTES_PER_CHAR = 6;
+    private static final long BYTES_PER_VALUE = 200;
 
     private final String text;
     private final List<String> referenced;
     private final Schema schema;
+    private final long heapBytes;
     private volatile @Nullable DataType dataType;
 
     /** {@code referenced} are the texts of its references, each after those that it uses. */
     public AvroSchema(String text, Collection<String> referenced) {
-        this.text = JsonText.commentedSchema(text).toString();
+        JsonNode tree = JsonText.commentedSchema(text);
+        this.text = tree.toString();
         this.referenced = List.copyOf(referenced);
+        List<JsonNode> trees = Stream.concat(
+                        Stream.of(tree), referenced.stream().map(JsonText::commentedSchema))
+                .toList();
+        long nameChars = trees.stream().mapToLong(each -> nameChars(each, 0)).sum();
+        Limits.checkNames(nameChars);
+        this.heapBytes = BYTES_MIN
+                + nameChars
+                + BYTES_PER_VALUE * trees.stream().mapToLong(AvroSchema::values).sum()
+                + BYTES_PER_CHAR
+                        * (text.length()
+                                + referenced.stream().mapToLong(String::length).sum());
         this.schema = parse(false);
+    }
+
+    private static long values(JsonNode json) {
+        return 1 + json.valueStream().mapToLong(AvroSchema::values).sum();
+    }
+
+    /** At least those of all full names: any string may name a type of the enclosing namespace. */
+    private static long nameChars(JsonNode json, int namespaceChars) {
+        int own = Math.max(
+                namespaceChars,
+                Math.max(
+                        json.path("namespace").asText().length(),
+                        json.path("name").asText().length()));
+        return json.isTextual()
+                ? namespaceChars
+                : json.valueStream().mapToLong(child -> nameChars(child, own)).sum();
     }
 
     private Schema parse(boolean strict) {
@@ -65,7 +97,7 @@ public final class AvroSchema implements ParsedSchema, RecordType {
 
     @Override
     public long heapBytes() {
-        return BYTES_MIN + BYTES_PER_CHAR * (text.length() + referenced.stream().mapToLong(String::length).sum());
+        return heapBytes;
     }
 
     @Override

@@ -55,9 +55,8 @@ final class Branches {
                         .orElse(0)
                 - traits.getOrDefault(mark.trait, 0) / (mark.trait.tag == Tag.NAME ? branches.size() : 1));
         IntStream.range(0, branches.size())
-                .forEach(i -> marks.get(i).stream()
-                        .min(better)
-                        .ifPresentOrElse(mark -> add(mark, i), () -> untagged.add(i)));
+                .forEach(i ->
+                        marks.get(i).stream().min(better).ifPresentOrElse(mark -> add(mark, i), () -> untagged.add(i)));
     }
 
     private void add(Mark mark, int branch) {

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A schema and its references, with the target of every {@code $ref}. Nothing is ever loaded from a URL or a file. Thread-safe. */
 final class Bundle {
     private static final long BYTES_PER_CONTAINER = 500;
-    private static final long BYTES_PER_MEMBER = 300;
+    private static final long BYTES_PER_MEMBER = 350;
     private static final long BYTES_PER_VALUE = 200;
     private static final long BYTES_PER_CHAR = 6;
     private static final long BYTES_PER_PATTERN_CHAR = 100;
@@ -79,13 +79,17 @@ final class Bundle {
     }
 
     private static long heapBytes(JsonNode value, String key) {
-        if (value.isValueNode()) {
-            return BYTES_PER_VALUE + (key.equals("pattern") ? BYTES_PER_PATTERN_CHAR : BYTES_PER_CHAR) * value.asText().length();
+        if (value.isValueNode() && !value.isBoolean()) {
+            return BYTES_PER_VALUE
+                    + (key.equals("pattern") ? BYTES_PER_PATTERN_CHAR : BYTES_PER_CHAR)
+                            * value.asText().length();
         }
         long perNameChar = key.equals("patternProperties") ? BYTES_PER_PATTERN_CHAR : BYTES_PER_CHAR;
         return BYTES_PER_CONTAINER
                 + (value.isArray()
-                        ? value.valueStream().mapToLong(element -> heapBytes(element, "")).sum()
+                        ? value.valueStream()
+                                .mapToLong(element -> heapBytes(element, ""))
+                                .sum()
                         : value.propertyStream()
                                 .mapToLong(member -> BYTES_PER_MEMBER
                                         + perNameChar * member.getKey().length()

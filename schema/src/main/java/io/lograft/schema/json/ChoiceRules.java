@@ -62,8 +62,8 @@ final class ChoiceRules {
                     return equivalence.in(List.of(keyword), reader.owner(), own)
                             || (writer.isOpen(choice)
                                     && writer.split(choice)
-                                            .allMatch(shape -> branches(reader, shape)
-                                                    .isEmpty()));
+                                            .allMatch(shape ->
+                                                    branches(reader, shape).isEmpty()));
                 })
                 .isPresent();
         return paired ? List.of() : branches(reader, writer);
@@ -88,12 +88,17 @@ final class ChoiceRules {
                     .map(tried::get)
                     .orElse(problem(
                             "SUM_TYPE_NARROWED",
-                            "no branch of the reader's " + reader.keyword() + " accepts the writer's " + writer.kind()));
+                            "no branch of the reader's " + reader.keyword() + " accepts the writer's "
+                                    + writer.kind()));
         }
         boolean unambiguous = reader.keyword().equals("anyOf")
-                || candidates.stream().filter(other -> other.equals(accepting.get()) || !excludes(other, writer)).limit(2).count() == 1
-|| excludes(accepting.get(), writer);
-return unambiguous
+                || candidates.stream()
+                                .filter(other -> other.equals(accepting.get()) || !excludes(other, writer))
+                                .limit(2)
+                                .count()
+                        == 1
+                || excludes(accepting.get(), writer);
+        return unambiguous
                 ? List.of()
                 : problem(
                         "ONE_OF_AMBIGUOUS",
@@ -150,11 +155,18 @@ return unambiguous
         return parts.stream().anyMatch(part -> ownKeywordsExclude(part, shape))
                 || parts.stream()
                         .anyMatch(part -> cursor("none")
-                                .find(shape.none(), excluded -> equivalence.of(excluded, part))
+                                .find(shape.none(), excluded -> equivalence.of(excluded.schema(), part))
                                 .isPresent())
-                || shape.none().stream()
-                        .anyMatch(excluded ->
-                                inclusion.check(excluded, List.of(schema)).isEmpty());
+                || cursor("implied")
+                        .find(
+                                shape.none(),
+                                excluded -> inclusion
+                                        .check(
+                                                excluded.schema(),
+                                                Stream.concat(Stream.of(schema), excluded.taken().stream())
+                                                        .toList())
+                                        .isEmpty())
+                        .isPresent();
     }
 
     private boolean ownKeywordsExclude(Node schema, Shape shape) {

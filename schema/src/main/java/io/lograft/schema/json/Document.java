@@ -1,9 +1,9 @@
 package io.lograft.schema.json;
 
-import io.lograft.base.LograftException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SpecificationVersion;
+import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.JsonText;
 import io.lograft.schema.model.Limits;
@@ -181,8 +181,7 @@ final class Document {
             URI folder = resolve(resolve(scope(root).base, reference.getKey()), ".");
             JsonNode found = other.identified.getOrDefault(
                     uri.toString(),
-                    other.identified.get(
-                            UNNAMED.resolve(folder.relativize(uri)).toString()));
+                    other.identified.get(UNNAMED.resolve(folder.relativize(uri)).toString()));
             if (found != null) {
                 return new Place(other, found);
             }

@@ -19,6 +19,7 @@ final class Enforceable {
 
     /** Throws {@code LograftException}. */
     static void check(Bundle bundle) {
+        checkDraft(bundle.root().json());
         Enforceable enforceable = new Enforceable();
         Set<Node> seen = new HashSet<>();
         List<Node> open = new ArrayList<>(List.of(bundle.root()));
@@ -34,6 +35,18 @@ final class Enforceable {
                     }
                 });
             }
+        }
+    }
+
+    /** Another meta-schema may give the keywords any meaning. */
+    private static void checkDraft(JsonNode root) {
+        String declared = root.path("$schema").asText();
+        if (!declared.isEmpty()
+                && !declared.contains("json-schema.org/schema")
+                && Document.draftOf(root).isEmpty()) {
+            throw Limits.invalid(
+                    "the $schema " + Values.shown(declared)
+                            + " is not supported; name the draft 4, 6, 7, 2019-09 or 2020-12, as in http://json-schema.org/draft-07/schema#");
         }
     }
 

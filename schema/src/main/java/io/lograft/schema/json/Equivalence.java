@@ -39,8 +39,8 @@ final class Equivalence {
     private static boolean isLeaf(Node schema) {
         return schema.json()
                 .propertyStream()
-                .noneMatch(keyword -> keyword.getValue().isContainerNode()
-                        || keyword.getKey().equals("$ref"));
+                .noneMatch(keyword ->
+                        keyword.getValue().isContainerNode() || keyword.getKey().equals("$ref"));
     }
 
     boolean in(List<String> keywords, Node left, Node right) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.lograft.schema.model.Incompatibility;
 import io.lograft.schema.model.JsonText;
-import io.lograft.schema.model.RecordMismatch;
 import io.lograft.schema.model.Steps;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class Inclusion {
     private static final int STEPS_PER_SCHEMA = 4;
-private static final List<String> CONTAINS_COUNTS = List.of("minContains", "maxContains");
+    private static final List<String> CONTAINS_COUNTS = List.of("minContains", "maxContains");
 
     private final Lookups lookups;
     private final Equivalence equivalence;
@@ -97,7 +96,7 @@ private static final List<String> CONTAINS_COUNTS = List.of("minContains", "maxC
     }
 
     private List<Incompatibility> ownKeywords(Node reader, Shape writer) {
-lookups.steps().take(STEPS_PER_SCHEMA);
+        lookups.steps().take(STEPS_PER_SCHEMA);
         List<Incompatibility> problems = new ArrayList<>(values(reader, writer));
         for (String keyword : Scalars.narrowed(reader, writer, lookups)) {
             problems.addAll(

@@ -1,17 +1,5 @@
 package io.lograft.schema.json;
 
-import io.lograft.schema.model.Source;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.Error;
-import com.networknt.schema.ExecutionContext;
-import com.networknt.schema.FailFastAssertionException;
-import com.networknt.schema.Schema;
-import com.networknt.schema.SchemaException;
-import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SchemaRegistryConfig;
-import com.networknt.schema.SpecificationVersion;
-import com.networknt.schema.regex.RegularExpression;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.Incompatibility;
@@ -20,15 +8,13 @@ import io.lograft.schema.model.Limits;
 import io.lograft.schema.model.ParsedSchema;
 import io.lograft.schema.model.RecordMismatch;
 import io.lograft.schema.model.RecordType;
+import io.lograft.schema.model.Source;
 import io.lograft.schema.model.Steps;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON Schema. Formats are annotations, and are not checked. */

@@ -1,10 +1,10 @@
 package io.lograft.schema.json;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.base.LograftException;
 import io.lograft.schema.model.RecordMismatch;
-import io.lograft.schema.pattern.EcmaPattern;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.schema.model.Steps;
+import io.lograft.schema.pattern.EcmaPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,11 +48,13 @@ final class Lookups {
         if (!schema.has("const") && !schema.has("enum")) {
             return Optional.empty();
         }
-        return values.computeIfAbsent(schema, listing -> listing.values().map(listed -> {
-            Map<String, JsonNode> byText = new LinkedHashMap<>();
-            listed.forEach(value -> byText.put(Canonical.of(value), value));
-            return byText;
-        }));
+        return values.computeIfAbsent(
+                schema,
+                listing -> listing.values().map(listed -> {
+                    Map<String, JsonNode> byText = new LinkedHashMap<>();
+                    listed.forEach(value -> byText.put(Canonical.of(value), value));
+                    return byText;
+                }));
     }
 
     /** The subschemas that certainly apply to a property. */

@@ -44,7 +44,8 @@ final class Members {
     }
 
     Stream<Node> property(String name) {
-        return Stream.concat(properties().listing.getOrDefault(name, List.of()).stream(), properties().wildcards.stream())
+        return Stream.concat(
+                        properties().listing.getOrDefault(name, List.of()).stream(), properties().wildcards.stream())
                 .distinct()
                 .flatMap(schema -> lookups.property(schema, name).stream());
     }

@@ -115,7 +115,8 @@ final class Node {
         Stream<JsonNode> listed = has("enum") ? get("enum").valueStream() : Stream.of(get("const"));
         String only = Canonical.of(get("const"));
         return Optional.of(
-                listed.filter(value -> !has("const") || Canonical.of(value).equals(only)).toList());
+                listed.filter(value -> !has("const") || Canonical.of(value).equals(only))
+                        .toList());
     }
 
     Set<String> required() {

@@ -2,7 +2,6 @@ package io.lograft.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Function;
@@ -31,7 +30,7 @@ final class Scalars {
         };
         return keywords.stream()
                 .filter(keyword -> reader.has(keyword) || reader.has(exclusive(keyword)))
-.filter(keyword -> !holds(keyword, reader, writer, lookups))
+                .filter(keyword -> !holds(keyword, reader, writer, lookups))
                 .toList();
     }
 

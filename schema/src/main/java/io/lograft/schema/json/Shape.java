@@ -23,13 +23,16 @@ final class Shape {
     private final Kind kind;
     private final Optional<JsonNode> value;
     private final List<Layer> layers;
-    private @Nullable List<Node> none;
+    private @Nullable List<Excluded> none;
 
     /** A member's {@code anyOf} or {@code oneOf}. */
     record Choice(Node owner, String keyword) {}
 
+    /** A schema that no value matches. If it is a branch of a {@code oneOf}, {@code taken} has the one that the values do match. */
+    record Excluded(Node schema, List<Node> taken) {}
+
     /** What one split has added. */
-    private record Layer(Members members, @Nullable Choice decided, Supplier<List<Node>> excluded) {}
+    private record Layer(Members members, @Nullable Choice decided, Supplier<List<Excluded>> excluded) {}
 
     private Shape(Lookups lookups, Kind kind, Optional<JsonNode> value, List<Layer> layers) {
         this.lookups = lookups;
@@ -57,10 +60,11 @@ final class Shape {
                                 ? List.of()
                                 : branches.stream()
                                         .filter(other -> !other.equals(branch))
+                                        .map(other -> new Excluded(other, List.of(branch)))
                                         .toList()));
     }
 
-    private Stream<Shape> with(Choice choice, List<Node> schemas, Supplier<List<Node>> excluded) {
+    private Stream<Shape> with(Choice choice, List<Node> schemas, Supplier<List<Excluded>> excluded) {
         return with(new Layer(new Members(schemas, lookups), choice, excluded));
     }
 
@@ -105,9 +109,11 @@ final class Shape {
     }
 
     Stream<Node> all() {
-        lookups.steps().takeSmall(layers.stream().mapToLong(layer -> layer.members.all().size()).sum());
-        return layers.stream()
-                .flatMap(layer -> layer.members.all().stream());
+        lookups.steps()
+                .takeSmall(layers.stream()
+                        .mapToLong(layer -> layer.members.all().size())
+                        .sum());
+        return layers.stream().flatMap(layer -> layer.members.all().stream());
     }
 
     List<Node> having(String keyword) {
@@ -132,17 +138,16 @@ final class Shape {
     /** Each split repeats a whole check, and their combinations multiply, so only the first few are offered. */
     Optional<Choice> openUnion() {
         return Stream.of("anyOf", "oneOf")
-        .filter(keyword -> layers.size() <= SPLITS_MAX)
+                .filter(keyword -> layers.size() <= SPLITS_MAX)
                 .flatMap(keyword -> having(keyword).stream().map(owner -> new Choice(owner, keyword)))
                 .filter(this::isOpen)
                 .findFirst();
     }
 
-    /** Schemas that no value matches. */
-    List<Node> none() {
+    List<Excluded> none() {
         if (none == null) {
-            List<Node> excluded = new ArrayList<>();
-            having("not").forEach(schema -> excluded.add(schema.child("not")));
+            List<Excluded> excluded = new ArrayList<>();
+            having("not").forEach(schema -> excluded.add(new Excluded(schema.child("not"), List.of())));
             layers.forEach(layer -> excluded.addAll(layer.excluded.get()));
             lookups.steps().takeSmall(excluded.size());
             none = excluded;

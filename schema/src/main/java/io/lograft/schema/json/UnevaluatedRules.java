@@ -87,8 +87,10 @@ final class UnevaluatedRules {
         lookups.steps().takeSmall(own.get("properties").size());
         return (reader.has("additionalProperties") || !own.has("additionalProperties"))
                 && Stream.of("properties", "patternProperties")
-                        .allMatch(keyword ->
-                                own.get(keyword).propertyStream().map(Map.Entry::getKey).allMatch(reader.get(keyword)::has))
+                        .allMatch(keyword -> own.get(keyword)
+                                .propertyStream()
+                                .map(Map.Entry::getKey)
+                                .allMatch(reader.get(keyword)::has))
                 && Stream.of("dependencies", "dependentSchemas")
                         .allMatch(keyword -> own.named(keyword).entrySet().stream()
                                 .allMatch(dependent -> covers(

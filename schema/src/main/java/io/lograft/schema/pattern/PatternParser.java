@@ -25,7 +25,8 @@ final class PatternParser {
     private static final Pattern REFERENCE = Pattern.compile("\\\\(?:([1-9]\\d*+)|k<([\\p{L}\\p{N}_$]++)>)");
     private static final Pattern PROPERTY = Pattern.compile("\\\\([pP])(?:\\{(\\^?)([\\w=]++)}|([A-Z]))");
     private static final Pattern POSIX = Pattern.compile("\\[:(\\^?)([a-z]++):]");
-    private static final Pattern PAIR = Pattern.compile("u([dD][89abAB]\\p{XDigit}{2})\\\\u([dD][c-fC-F]\\p{XDigit}{2})");
+    private static final Pattern PAIR =
+            Pattern.compile("u([dD][89abAB]\\p{XDigit}{2})\\\\u([dD][c-fC-F]\\p{XDigit}{2})");
     private static final Pattern HEX =
             Pattern.compile("[ux]\\{0*(\\p{XDigit}{1,6})}|u(\\p{XDigit}{4})|x(\\p{XDigit}{2})");
     private static final Pattern OCTAL = Pattern.compile("[0-3][0-7]{0,2}|[4-7][0-7]?");

@@ -60,7 +60,8 @@ final class FieldNumbers {
     private static String typeOf(FieldDescriptor field) {
         FieldDescriptor single =
                 field.isMapField() ? field.getMessageType().getFields().get(1) : field;
-        String name = ProtoPrinter.type(single).replace("." + field.getContainingType().getFullName() + ".", "");
+        String name = ProtoPrinter.type(single)
+                .replace("." + field.getContainingType().getFullName() + ".", "");
         if (field.isMapField()) {
             return "map<string, " + name + ">";
         }
@@ -82,7 +83,10 @@ final class FieldNumbers {
                     .filter(range -> range.getStart() <= candidate && candidate < range.getEnd())
                     .mapToInt(DescriptorProto.ReservedRange::getEnd)
                     .max()
-                    .orElse(candidate >= FIRST_FORBIDDEN && candidate <= LAST_FORBIDDEN ? LAST_FORBIDDEN + 1 : candidate);
+                    .orElse(
+                            candidate >= FIRST_FORBIDDEN && candidate <= LAST_FORBIDDEN
+                                    ? LAST_FORBIDDEN + 1
+                                    : candidate);
             moved = highest != candidate;
         }
         return highest;

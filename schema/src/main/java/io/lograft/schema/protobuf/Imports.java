@@ -1,6 +1,5 @@
 package io.lograft.schema.protobuf;
 
-import io.lograft.schema.model.Reading;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -33,6 +32,7 @@ import com.google.type.QuaternionProto;
 import com.google.type.TimeOfDayProto;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.Limits;
+import io.lograft.schema.model.Reading;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -128,6 +128,7 @@ final class Imports {
     }
 
     FileDescriptor link(FileDescriptorProto proto) {
+        Limits.checkNames(DescriptorSize.of(proto).nameChars());
         try {
             return FileDescriptor.buildFrom(
                     proto, proto.getDependencyList().stream().map(this::file).toArray(FileDescriptor[]::new));

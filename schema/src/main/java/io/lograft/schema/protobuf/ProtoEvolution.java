@@ -1,12 +1,12 @@
 package io.lograft.schema.protobuf;
 
-import io.lograft.schema.model.Steps;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.Incompatibility;
+import io.lograft.schema.model.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -61,7 +61,9 @@ final class ProtoEvolution {
         while (!evolution.open.isEmpty()) {
             List<Descriptor> pair = evolution.open.poll();
             if (evolution.compared.add(pair)) {
-                steps.takeSmall(1L + pair.get(0).getFields().size() + pair.get(1).getFields().size());
+                steps.takeSmall(1L
+                        + pair.get(0).getFields().size()
+                        + pair.get(1).getFields().size());
                 evolution.compare(pair.get(0), pair.get(1));
             }
         }

@@ -1,52 +1,25 @@
 package io.lograft.schema.protobuf;
 
-import java.util.function.BiFunction;
-import io.lograft.schema.model.Reading;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
-import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
-import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.TextFormat;
-import com.squareup.wire.Syntax;
-import com.squareup.wire.schema.Field;
-import com.squareup.wire.schema.Location;
-import com.squareup.wire.schema.internal.parser.EnumConstantElement;
-import com.squareup.wire.schema.internal.parser.EnumElement;
-import com.squareup.wire.schema.internal.parser.ExtendElement;
-import com.squareup.wire.schema.internal.parser.FieldElement;
-import com.squareup.wire.schema.internal.parser.MessageElement;
-import com.squareup.wire.schema.internal.parser.OneOfElement;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.ProtoParser;
-import com.squareup.wire.schema.internal.parser.RpcElement;
-import com.squareup.wire.schema.internal.parser.ServiceElement;
-import com.squareup.wire.schema.internal.parser.TypeElement;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
-import io.lograft.schema.model.Incompatibility;
 import io.lograft.schema.model.Limits;
-import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import java.util.HashSet;
+import io.lograft.schema.model.Reading;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.regex.Matcher;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import kotlin.ranges.IntRange;
+import java.util.stream.Stream;
 
 /** Turns the text of a .proto file into the linked descriptor that protoc would produce. */
 final class ProtoFiles {
@@ -124,19 +97,34 @@ final class ProtoFiles {
         for (Descriptor type : linked) {
             DescriptorProto.Builder message = messages.get(type.getIndex());
             qualify(message.getNestedTypeBuilderList(), type.getNestedTypes());
+            checkReserved(type);
             qualifyFields(message.getFieldBuilderList(), type.getFields());
             qualifyFields(message.getExtensionBuilderList(), type.getExtensions());
         }
+    }
+
+    private static void checkReserved(Descriptor message) {
+        NavigableMap<Integer, FieldDescriptor> byNumber = new TreeMap<>();
+        message.getFields().forEach(field -> byNumber.put(field.getNumber(), field));
+        Stream.concat(
+                        message.toProto().getReservedRangeList().stream()
+                                .flatMap(range -> Stream.ofNullable(byNumber.ceilingEntry(range.getStart()))
+                                        .filter(next -> next.getKey() < range.getEnd())
+                                        .map(Map.Entry::getValue)),
+                        message.toProto().getReservedNameList().stream()
+                                .flatMap(name -> Stream.ofNullable(message.findFieldByName(name))))
+                .findFirst()
+                .ifPresent(field -> {
+                    throw Limits.invalid(
+                            "the field " + Values.shown(field.getFullName()) + " has a reserved number or name");
+                });
     }
 
     private static void qualifyFields(List<FieldDescriptorProto.Builder> fields, List<FieldDescriptor> linked) {
         for (FieldDescriptor field : linked) {
             FieldDescriptorProto.Builder proto = fields.get(field.getIndex());
             Descriptor owner = field.getContainingType();
-            if (owner.isReservedNumber(field.getNumber()) || owner.isReservedName(field.getName())) {
-                throw Limits.invalid(
-                        "the field " + Values.shown(field.getFullName()) + " has a reserved number or name");
-            }
+
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 proto.setType(proto.hasType() ? proto.getType() : FieldDescriptorProto.Type.TYPE_MESSAGE);
                 proto.setTypeName("." + field.getMessageType().getFullName());
@@ -174,9 +162,7 @@ final class ProtoFiles {
 
     /** A field's default JSON name. */
     static String camelCase(String name) {
-        return UNDERSCORES
-                .matcher(name)
-                .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
+        return UNDERSCORES.matcher(name).replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
     }
 
     static FieldDescriptorProto.Builder field(String name, int number, String type) {

@@ -1,7 +1,5 @@
 package io.lograft.schema.protobuf;
 
-import java.util.List;
-import java.util.Optional;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.lograft.base.text.Values;
@@ -11,9 +9,11 @@ import io.lograft.schema.model.DataType.Form;
 import io.lograft.schema.model.DataType.Kind;
 import io.lograft.schema.model.Limits;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -98,7 +98,9 @@ public final class ProtoGenerator {
             DataType outer, String field, DataType struct, Map<String, String> nested, List<Descriptor> earlier) {
         String base =
                 simpleName(struct, field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1) + "Struct");
-        String known = messageOf(field, earlier).filter(name -> name.matches(base + "[0-9]*")).orElse(base);
+        String known = messageOf(field, earlier)
+                .filter(name -> name.matches(base + "[0-9]*"))
+                .orElse(base);
         for (int number = 0; ; number++) {
             String name = number == 0 ? known : base + (number == 1 ? "" : number);
             if (outer.fields().stream().map(Field::name).noneMatch(name::equals)) {
@@ -115,7 +117,8 @@ public final class ProtoGenerator {
         return earlier.stream()
                 .flatMap(version -> Stream.ofNullable(version.findFieldByName(field)))
                 .findFirst()
-                .map(known -> known.isMapField() ? known.getMessageType().getFields().get(1) : known)
+                .map(known ->
+                        known.isMapField() ? known.getMessageType().getFields().get(1) : known)
                 .filter(known -> known.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
                 .map(known -> known.getMessageType().getName());
     }

@@ -1,7 +1,5 @@
 package io.lograft.schema.protobuf;
 
-import com.google.protobuf.TypeRegistry;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -9,17 +7,16 @@ import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import com.squareup.wire.schema.internal.parser.OptionElement;
+import com.google.protobuf.TypeRegistry;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.Limits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +25,7 @@ final class ProtoOptions {
     /** For the first pass, which links the extensions that custom options need. */
     static final ProtoOptions STANDARD = new ProtoOptions(null, TypeRegistry.getEmptyTypeRegistry(), "");
 
+    private static final Pattern EXTENSION = Pattern.compile("\\[\\w");
     private static final TextFormat.Printer PRINTER =
             TextFormat.printer().escapingNonAscii(false).emittingSingleLine(true);
 
@@ -90,12 +88,9 @@ final class ProtoOptions {
         } while (tokens.takes("."));
         tokens.expect("=");
         String value = value(tokens, scope);
-        if (knowsExtensions() || fields.stream().noneMatch(field -> field.startsWith("["))) {
-            merge(
-                    String.join(".", names),
-                    String.join(" {", fields) + ": " + value + "}".repeat(fields.size() - 1),
-                    scope,
-                    target.get());
+        String text = String.join(" {", fields) + ": " + value + "}".repeat(fields.size() - 1);
+        if (knowsExtensions() || !EXTENSION.matcher(text).find()) {
+            merge(String.join(".", names), text, scope, target.get());
         }
     }
 
@@ -105,7 +100,7 @@ final class ProtoOptions {
         int depth = 0;
         boolean listMayFollow = false;
         do {
-            text.append(tokens.takes("-") ? " -" : " ");
+            text.append(tokens.takes("-") && !tokens.sees("nan") ? " -" : " ");
             depth += tokens.sees("{") ? 1 : 0;
             depth -= tokens.sees("}") ? 1 : 0;
             boolean opensName = tokens.sees("[") && !listMayFollow;
@@ -137,8 +132,10 @@ final class ProtoOptions {
 
     /** The full name of an extension, which is sought from the innermost scope outward. */
     String extension(String name, String scope) {
-        for (String outer = scope; !outer.isEmpty(); outer = outer.substring(0, Math.max(0, outer.lastIndexOf('.')))) {
-            if (extensions != null && extensions.findImmutableExtensionByName(outer + "." + name) != null) {
+        for (String outer = scope;
+                extensions != null && !outer.isEmpty();
+                outer = outer.substring(0, Math.max(0, outer.lastIndexOf('.')))) {
+            if (extensions.findImmutableExtensionByName(outer + "." + name) != null) {
                 return outer + "." + name;
             }
         }

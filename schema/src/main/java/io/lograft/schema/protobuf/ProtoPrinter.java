@@ -1,10 +1,8 @@
 package io.lograft.schema.protobuf;
 
-import java.util.Map;
-import java.util.HashMap;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.SymbolVisibility;
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,12 +11,13 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.lograft.schema.model.Limits;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,9 +46,11 @@ final class ProtoPrinter {
     }
 
     private void file(FileDescriptor file) {
-        line(editions
-                ? "edition = " + quoted(file.toProto().getEdition().name().replace("EDITION_", "")) + ";"
-                : "syntax = \"" + (proto3 ? "proto3" : "proto2") + "\";");
+        line(
+                editions
+                        ? "edition = "
+                                + quoted(file.toProto().getEdition().name().replace("EDITION_", "")) + ";"
+                        : "syntax = \"" + (proto3 ? "proto3" : "proto2") + "\";");
         if (!file.getPackage().isEmpty()) {
             line("package " + file.getPackage() + ";");
         }
@@ -121,12 +122,14 @@ final class ProtoPrinter {
             proto.getReservedRangeList().stream()
                     .sorted(Comparator.comparingInt(DescriptorProto.ReservedRange::getStart))
                     .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd() - 1) + ";"));
-            proto.getReservedNameList().stream().sorted().forEach(name -> line("reserved " + (editions ? name : quoted(name)) + ";"));
+            proto.getReservedNameList().stream()
+                    .sorted()
+                    .forEach(name -> line("reserved " + (editions ? name : quoted(name)) + ";"));
             proto.getExtensionRangeList()
                     .forEach(range -> line("extensions " + range(range.getStart(), range.getEnd() - 1) + ";"));
             byNumber(message.getFields())
-                    .forEach(field ->
-                            member(field, field.isMapField() && field.getMessageType().getIndex() >= spelledOut));
+                    .forEach(field -> member(
+                            field, field.isMapField() && field.getMessageType().getIndex() >= spelledOut));
             extensions(message.getExtensions());
         });
     }
@@ -216,16 +219,18 @@ final class ProtoPrinter {
         enums.stream()
                 .sorted(Comparator.comparing(EnumDescriptor::getName))
                 .map(EnumDescriptor::toProto)
-                .forEach(type -> block(visibility(type.getVisibility()) + "enum " + type.getName(), type.getOptions(), () -> {
-                    type.getReservedRangeList()
-                            .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd()) + ";"));
-                    type.getReservedNameList().stream()
-                            .sorted()
-                            .forEach(name -> line("reserved " + (editions ? name : quoted(name)) + ";"));
-                    type.getValueList()
-                            .forEach(value -> line(value.getName() + " = " + value.getNumber()
-                                    + bracketed(options.print(value.getOptions())) + ";"));
-                }));
+                .forEach(type ->
+                        block(visibility(type.getVisibility()) + "enum " + type.getName(), type.getOptions(), () -> {
+                            type.getReservedRangeList()
+                                    .forEach(
+                                            range -> line("reserved " + range(range.getStart(), range.getEnd()) + ";"));
+                            type.getReservedNameList().stream()
+                                    .sorted()
+                                    .forEach(name -> line("reserved " + (editions ? name : quoted(name)) + ";"));
+                            type.getValueList()
+                                    .forEach(value -> line(value.getName() + " = " + value.getNumber()
+                                            + bracketed(options.print(value.getOptions())) + ";"));
+                        }));
     }
 
     private static String range(int first, int last) {

@@ -76,11 +76,11 @@ final class ProtoSyntax {
         switch (keyword + " " + value) {
             case "syntax proto2" -> file.clearSyntax();
             case "syntax proto3" -> file.setSyntax(value);
-            case "edition 2023", "edition 2024" ->
+            case "edition 2023", "edition 2024", "edition 2026" ->
                 file.setSyntax("editions").setEdition(Edition.valueOf("EDITION_" + value));
             default ->
                 throw tokens.invalid("the " + keyword + " " + Values.shown(value)
-                        + " is unknown; use the syntax proto2 or proto3, or the edition 2023 or 2024");
+                        + " is unknown; use the syntax proto2 or proto3, or the edition 2023, 2024 or 2026");
         }
         tokens.expect(";");
     }
@@ -103,7 +103,8 @@ final class ProtoSyntax {
     private boolean declaration(
             Scope scope, Consumer<EnumDescriptorProto> enums, Consumer<FieldDescriptorProto> extensions) {
         Optional<SymbolVisibility> visibility = Optional.empty();
-        if (file.getEdition() == Edition.EDITION_2024 && (tokens.sees("export") || tokens.sees("local"))) {
+        if (file.getEdition().getNumber() >= Edition.EDITION_2024_VALUE
+                && (tokens.sees("export") || tokens.sees("local"))) {
             visibility = Optional.of(
                     SymbolVisibility.valueOf("VISIBILITY_" + tokens.next().toUpperCase(Locale.ROOT)));
         }
@@ -119,7 +120,8 @@ final class ProtoSyntax {
             throw tokens.expected("a message or an enum");
         } else if (tokens.takes("extend")) {
             String extendee = tokens.qualifiedName();
-            block(() -> extensions.accept(field(scope, false).setExtendee(extendee).build()));
+            block(() ->
+                    extensions.accept(field(scope, false).setExtendee(extendee).build()));
         } else {
             return false;
         }
@@ -143,13 +145,18 @@ final class ProtoSyntax {
             if (tokens.takes("oneof")) {
                 oneof(message, scope);
             } else if (tokens.takes("reserved")) {
-                reserved(message::addReservedName, NUMBER_MAX, (first, last) -> message.addReservedRangeBuilder()
-                        .setStart(first)
-                        .setEnd(after(last)));
+                reserved(
+                        message::addReservedName,
+                        NUMBER_MAX,
+                        (first, last) -> message.addReservedRangeBuilder()
+                                .setStart(first)
+                                .setEnd(after(last)));
             } else if (tokens.takes("extensions")) {
-                ranges(NUMBER_MAX, (first, last) -> message.addExtensionRangeBuilder()
-                        .setStart(first)
-                        .setEnd(after(last)));
+                ranges(
+                        NUMBER_MAX,
+                        (first, last) -> message.addExtensionRangeBuilder()
+                                .setStart(first)
+                                .setEnd(after(last)));
                 // They only restrict the files that extend the message.
                 settings(() -> options.parse(tokens, scope.name, ExtensionRangeOptions::newBuilder));
             } else if (!option(scope.name, message::getOptionsBuilder)
@@ -158,6 +165,11 @@ final class ProtoSyntax {
             }
         });
         addSyntheticOneofs(message);
+        if (message.getOptions().getMessageSetWireFormat()) {
+            message.getExtensionRangeBuilderList().stream()
+                    .filter(range -> range.getEnd() > NUMBER_MAX)
+                    .forEach(range -> range.setEnd(Integer.MAX_VALUE));
+        }
         return message;
     }
 
@@ -329,9 +341,11 @@ final class ProtoSyntax {
         EnumDescriptorProto.Builder type = EnumDescriptorProto.newBuilder().setName(name);
         block(() -> {
             if (tokens.takes("reserved")) {
-                reserved(type::addReservedName, Integer.MAX_VALUE, (first, last) -> type.addReservedRangeBuilder()
-                        .setStart(first)
-                        .setEnd(last));
+                reserved(
+                        type::addReservedName,
+                        Integer.MAX_VALUE,
+                        (first, last) ->
+                                type.addReservedRangeBuilder().setStart(first).setEnd(last));
             } else if (!option(scope, type::getOptionsBuilder)) {
                 EnumValueDescriptorProto.Builder value =
                         type.addValueBuilder().setName(tokens.name()).setNumber(number());

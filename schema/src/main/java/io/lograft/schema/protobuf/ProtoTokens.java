@@ -21,8 +21,8 @@ final class ProtoTokens {
         END
     }
 
-    private static final Pattern NUMBER =
-            Pattern.compile("(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)(?![\\w.])|(?!0\\d)(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?(?![\\w.])");
+    private static final Pattern NUMBER = Pattern.compile(
+            "(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)(?![\\w.])|(?!0\\d)(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?(?![\\w.])");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([0-7]{1,3})|[xX](\\p{XDigit}{1,2})"
             + "|u([dD][89abAB]\\p{XDigit}{2})\\\\u([dD][c-fC-F]\\p{XDigit}{2})"
             + "|u(\\p{XDigit}{4})|U(000\\p{XDigit}{5}|0010\\p{XDigit}{4})|([abtnvfr])|([\\\\?'\"]))");

@@ -1,10 +1,5 @@
 package io.lograft.schema.protobuf;
 
-import com.google.protobuf.Message;
-import java.util.HashMap;
-import io.lograft.schema.model.Reading;
-import io.lograft.schema.model.Source;
-import io.lograft.schema.model.Steps;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -14,8 +9,12 @@ import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.model.Incompatibility;
 import io.lograft.schema.model.Limits;
 import io.lograft.schema.model.ParsedSchema;
+import io.lograft.schema.model.Reading;
 import io.lograft.schema.model.RecordMismatch;
+import io.lograft.schema.model.Source;
+import io.lograft.schema.model.Steps;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,11 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** A Protobuf file. */
 public final class ProtobufSchema implements ParsedSchema {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
-
-    private static final long BYTES_PER_FILE = 2 << 10;
-    private static final long BYTES_PER_PART = 300;
-    private static final long BYTES_PER_VALUE = 60;
-    private static final long BYTES_PER_BYTE = 4;
 
     private final String text;
     private final FileDescriptor file;
@@ -47,7 +41,8 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     /** Each file imports what its own references name. */
-    private static Imports imports(Source source, Reading reading, Map<Map.Entry<String, Source>, FileDescriptor> parsed) {
+    private static Imports imports(
+            Source source, Reading reading, Map<Map.Entry<String, Source>, FileDescriptor> parsed) {
         Imports imports = new Imports(reading);
         if (reading == Reading.FORMER) {
             source.references()
@@ -60,7 +55,8 @@ public final class ProtobufSchema implements ParsedSchema {
                 FileDescriptor file = parsed.get(reference);
                 if (file == null) {
                     Imports own = imports(reference.getValue(), reading, parsed);
-                    file = ProtoFiles.parse(reference.getKey(), asText(reference.getValue().text(), own), own);
+                    file = ProtoFiles.parse(
+                            reference.getKey(), asText(reference.getValue().text(), own), own);
                     parsed.put(reference, file);
                 }
                 return file;
@@ -76,7 +72,10 @@ public final class ProtobufSchema implements ParsedSchema {
         try {
             FileDescriptorProto proto =
                     FileDescriptorProto.parseFrom(Base64.getDecoder().decode(source));
-            return ProtoPrinter.print(imports.link(proto));
+            return ProtoPrinter.print(imports.link(proto.toBuilder()
+                    .addAllDependency(proto.getOptionDependencyList())
+                    .clearOptionDependency()
+                    .build()));
         } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
             throw Limits.invalid("the schema is neither a .proto file nor a FileDescriptorProto in base64: "
                     + Limits.detail(malformed.getMessage()));
@@ -112,26 +111,10 @@ public final class ProtobufSchema implements ParsedSchema {
     @Override
     public long heapBytes() {
         return Imports.closure(file).stream()
-                .filter(each -> !Imports.isShared(each))
-                .mapToLong(each -> BYTES_PER_FILE
-                        + BYTES_PER_BYTE * each.toProto().getSerializedSize()
-                        + heapBytes(each.toProto(), each.getPackage().length()))
-                .sum();
-    }
-
-    /** Each declaration keeps its full name. */
-    private static long heapBytes(Message part, long scopeChars) {
-        long nameChars = scopeChars
-                + part.getAllFields().entrySet().stream()
-                        .filter(field -> field.getKey().getName().equals("name"))
-                        .mapToLong(field -> 1 + field.getValue().toString().length())
-                        .sum();
-        return BYTES_PER_PART
-                + nameChars
-                + part.getAllFields().values().stream()
-                        .flatMap(value -> value instanceof List<?> values ? values.stream() : Stream.of(value))
-                        .mapToLong(value -> value instanceof Message inner ? heapBytes(inner, nameChars) : BYTES_PER_VALUE)
-                        .sum();
+                        .filter(each -> !Imports.isShared(each))
+                        .mapToLong(each -> DescriptorSize.of(each.toProto()).heapBytes())
+                        .sum()
+                + 2L * text.length();
     }
 
     @Override

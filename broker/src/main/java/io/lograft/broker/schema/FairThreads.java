@@ -13,9 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares threads between topics or subjects, which take turns. Slow tasks never get the last thread: a task that turns out to be
- * slow on it is stopped, and starts again later. Slow tasks of different owners stop each other too, each time after twice as
- * long. Thread-safe.
+ * Shares threads between topics or subjects, which take turns. A slow task keeps the last thread only until another owner
+ * needs it; then it is stopped, and starts again later. Slow tasks of different owners stop each other too, each time after twice
+ * as long. Thread-safe.
  */
 final class FairThreads {
     /** A task that runs longer is slow. */
@@ -110,7 +110,7 @@ final class FairThreads {
             task.isSlow = true;
             runningSlow++;
         }
-        return task.isSlow && !slow.hasOtherThan(task.owner);
+        return !slow.hasOtherThan(task.owner) && (task.isSlow || !fresh.hasOtherThan(task.owner));
     }
 
     private synchronized void release(Task<?> task) {

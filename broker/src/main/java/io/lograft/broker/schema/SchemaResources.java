@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  */
 public record SchemaResources(
         Executor registry, Executor validation, int validationThreads, long cacheBytes, int recordBytesMax) {
-    /** One stays free for quick calls. */
+    /** Two, so that a slow comparison leaves one for quick calls. */
     public static final int REGISTRY_THREADS = 2;
 
     /** A parsed JSON record takes up to this many times its size. */

@@ -93,7 +93,18 @@ class FairThreadsTest {
     }
 
     @Test
-    void aFailureFreesItsThread() {
+    void aLoneOwnerHasAllThreads() {
+        submit("a", 1_000, () -> {
+            submit("a", 1_000, () -> {});
+            runStarted();
+            assertEquals(List.of("a"), events);
+        });
+        runStarted();
+        assertEquals(List.of("a", "a"), events);
+        assertEquals(2_000, nowMs);
+    }
+
+    @Test void aFailureFreesItsThread() {
         for (int i = 0; i < 3; i++) {
             CompletableFuture<String> result = threads.of("a", clock).run(checkpoint -> {
                 throw new IllegalStateException();

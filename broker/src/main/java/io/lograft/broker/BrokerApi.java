@@ -108,7 +108,7 @@ public final class BrokerApi {
         this.links = new Links(view, cluster.net(), internalTopics, dataPlane.groups(), chain.memory());
         this.tiers = new Tiers(view, cluster.controller(), barrier, dataPlane.groups(), links);
         Stream.of(
-                        admin.calls(),
+                        schemas.guarding(admin.calls()),
                         tiers.calls(),
                         links.calls(),
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),

@@ -124,7 +124,7 @@ final class RegistryWork {
         }
     }
 
-    private static Error error(Throwable failure) {
+    static Error error(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof LograftException known) {
             return Messages.error(known.code(), String.valueOf(known.getMessage()));

@@ -80,6 +80,12 @@ public final class SchemaCalls {
         return validation;
     }
 
+    /** The same calls, of which those that switch content validation on first check the topic's schemas. */
+    public List<Call<?, ?>> guarding(List<Call<?, ?>> calls) {
+        ValidationSwitch guard = new ValidationSwitch(view, parsed, threads);
+        return calls.stream().<Call<?, ?>>map(guard::guarded).toList();
+    }
+
     public List<Call<?, ?>> calls() {
         return List.of(
                 row(

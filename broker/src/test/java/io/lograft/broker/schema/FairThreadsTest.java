@@ -104,7 +104,8 @@ class FairThreadsTest {
         assertEquals(2_000, nowMs);
     }
 
-    @Test void aFailureFreesItsThread() {
+    @Test
+    void aFailureFreesItsThread() {
         for (int i = 0; i < 3; i++) {
             CompletableFuture<String> result = threads.of("a", clock).run(checkpoint -> {
                 throw new IllegalStateException();

@@ -160,6 +160,26 @@ class ValidationTest {
     }
 
     @Test
+    void contentValidationStaysOffWhileAnImportedSchemaCannotBeEnforced() {
+        rest.call("PUT", "/mode/legacy-value", "{\"mode\":\"IMPORT\"}");
+        rest.register(
+                "legacy-value",
+                schema("{'pattern':'a++'}")
+                        .put("schemaType", "JSON")
+                        .put("id", 9_000)
+                        .put("version", 1));
+        Map<String, String> content = Map.of("value.schema.validation", "content");
+        String reason = "version 1 of subject 'legacy-value'";
+        assertRefused(reason, cluster.admin().createTopic(new NewTopic("legacy", 1, 1, content)));
+        createTopic("legacy", Map.of());
+        assertRefused(reason, cluster.admin().alterConfig(ConfigTarget.topic("legacy"), content, List.of()));
+        rest.call("DELETE", "/subjects/legacy-value", "");
+        cluster.admin()
+                .alterConfig(ConfigTarget.topic("legacy"), content, List.of())
+                .join();
+    }
+
+    @Test
     void anIdMustBelongToTheTopicsSubject(Producer producer) {
         createTopic("ids", Map.of("confluent.value.schema.validation", "true"));
         int id = rest.register("ids-value", schema(ORDER));

@@ -19,7 +19,7 @@ final class Enforceable {
 
     /** Throws {@code LograftException}. */
     static void check(Bundle bundle) {
-        checkDraft(bundle.root().json());
+
         Enforceable enforceable = new Enforceable();
         Set<Node> seen = new HashSet<>();
         List<Node> open = new ArrayList<>(List.of(bundle.root()));
@@ -39,7 +39,7 @@ final class Enforceable {
     }
 
     /** Another meta-schema may give the keywords any meaning. */
-    private static void checkDraft(JsonNode root) {
+    static void checkDraft(JsonNode root) {
         String declared = root.path("$schema").asText();
         if (!declared.isEmpty()
                 && !declared.contains("json-schema.org/schema")

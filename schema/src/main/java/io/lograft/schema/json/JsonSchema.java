@@ -39,6 +39,12 @@ public final class JsonSchema implements ParsedSchema, RecordType {
         } catch (RecordMismatch mismatch) {
             throw Limits.invalid("the JSON Schema is invalid: " + mismatch.getMessage());
         }
+        Enforceable.checkDraft(bundle.root().json());
+        checkEnforceable();
+    }
+
+    @Override
+    public void checkEnforceable() {
         Enforceable.check(bundle);
     }
 

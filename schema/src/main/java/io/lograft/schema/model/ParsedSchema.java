@@ -24,4 +24,7 @@ public interface ParsedSchema {
 
     /** Throws for mistakes that are refused in a new schema, but tolerated in one that has been in use. */
     default void checkNew() {}
+
+    /** Throws for those of them that keep it from being applied to some records. */
+    default void checkEnforceable() {}
 }

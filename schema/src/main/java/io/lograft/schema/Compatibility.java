@@ -26,7 +26,7 @@ public final class Compatibility {
         return problems(level, schema, old, version, Steps.UNINTERRUPTED);
     }
 
-    /** @param checkpoint runs often, and may throw to stop the comparison */
+    /** The checkpoint runs often, and may throw to stop the comparison. */
     public static List<String> problems(
             SchemaCompatibility level, Resolved schema, Resolved old, int version, Runnable checkpoint) {
         String name = name(level);

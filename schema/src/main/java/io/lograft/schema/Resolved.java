@@ -177,7 +177,7 @@ public final class Resolved {
         return problemsReading(writer, Steps.UNINTERRUPTED);
     }
 
-    /** @param checkpoint runs often, and may throw to stop the comparison */
+    /** The checkpoint runs often, and may throw to stop the comparison. */
     public List<Incompatibility> problemsReading(Resolved writer, Runnable checkpoint) {
         if (parsed.type() != writer.parsed.type()) {
             return List.of(new Incompatibility("", "SCHEMA_TYPE_CHANGED", "the schemas are in different languages"));

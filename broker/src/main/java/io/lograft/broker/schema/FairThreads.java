@@ -140,8 +140,8 @@ final class FairThreads {
         public void run() {
             long startMs = clock.monotonicMs();
             stopped = false;
-            CompletableFuture<T> attempt =
-                    CompletableFuture.supplyAsync(() -> work.apply(() -> checkpoint(startMs)), Runnable::run);
+            CompletableFuture<T> attempt = CompletableFuture.<Runnable>completedFuture(() -> checkpoint(startMs))
+                    .thenApply(work);
             boolean finished = !stopped;
             release(this);
             dispatch();

@@ -161,15 +161,20 @@ public final class SchemaCalls {
             P empty,
             BiFunction<Q, Request, CompletableFuture<P>> call) {
         FieldDescriptor field = empty.getDescriptorForType().findFieldByName("error");
-        @SuppressWarnings("unchecked") // A message's builder builds its own type.
-        Function<Error, P> refusal =
-                error -> (P) empty.toBuilder().setField(field, error).build();
         return new Call<>(
                 type,
                 kind,
                 resources,
                 response -> (Error) response.getField(field),
-                work.handler(call, refusal, PARSING.contains(kind) ? SchemaCalls::subjectOf : null));
+                work.handler(call, refusal(empty), PARSING.contains(kind) ? SchemaCalls::subjectOf : null));
+    }
+
+    /** Makes responses of the same type as {@code empty}. */
+    @SuppressWarnings("unchecked") // A message's builder builds its own type.
+    static <P extends Message> Function<Error, P> refusal(Message empty) {
+        return error -> (P) empty.toBuilder()
+                .setField(empty.getDescriptorForType().findFieldByName("error"), error)
+                .build();
     }
 
     private static String subjectOf(Message message) {

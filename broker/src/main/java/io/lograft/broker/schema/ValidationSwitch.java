@@ -7,7 +7,6 @@ import io.lograft.base.text.Values;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Handler;
-import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.SchemaImage;
 import io.lograft.metadata.image.TopicImage;
@@ -15,9 +14,11 @@ import io.lograft.metadata.op.SchemaConfigs;
 import io.lograft.metadata.op.SchemaConfigs.Naming;
 import io.lograft.metadata.op.SchemaConfigs.Validation;
 import io.lograft.metadata.schema.Subjects;
+import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.CreateTopicRequest;
-import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.ParsedSchemas;
 import java.util.HashMap;
@@ -30,7 +31,15 @@ import java.util.stream.Stream;
  * release can have stored one.
  */
 record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads threads) {
-    <Q extends Message, P extends Message> Call<Q, P> guarded(Call<Q, P> call) {
+    /** Another call is returned as it is. */
+    Call<?, ?> guarded(Call<?, ?> call) {
+        if (call.type().equals(Rpc.CREATE_TOPIC)) {
+            return guarded(call, CreateTopicResponse.getDefaultInstance());
+        }
+        return call.type().equals(Rpc.ALTER_CONFIG) ? guarded(call, AlterConfigResponse.getDefaultInstance()) : call;
+    }
+
+    private <Q extends Message, P extends Message> Call<Q, P> guarded(Call<Q, P> call, Message empty) {
         Handler<Q, P> handler = (message, request, reply) -> {
             ClusterImage image = view.image();
             List<String> subjects = subjects(message, image);
@@ -48,8 +57,7 @@ record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads thr
                                 if (failure == null) {
                                     call.handler().handle(message, request, reply);
                                 } else {
-                                    Error error = RegistryWork.error(failure);
-                                    reply.fail(Messages.code(error), error.getMessage());
+                                    reply.reply(SchemaCalls.<P>refusal(empty).apply(RegistryWork.error(failure)));
                                 }
                             },
                             request.loop());

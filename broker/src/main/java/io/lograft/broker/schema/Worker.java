@@ -14,7 +14,7 @@ interface Worker {
         return new Worker() {
             @Override
             public <T> CompletableFuture<T> run(Function<Runnable, T> work) {
-                return CompletableFuture.supplyAsync(() -> work.apply(Steps.UNINTERRUPTED), executor);
+                return CompletableFuture.completedFuture(Steps.UNINTERRUPTED).thenApplyAsync(work, executor);
             }
         };
     }

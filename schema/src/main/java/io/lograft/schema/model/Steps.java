@@ -29,7 +29,7 @@ public final class Steps {
         this.nextCheckpoint = left - SMALL_PER_CHECKPOINT;
     }
 
-    /** @param checkpoint runs every 64 steps, and may throw to stop the work */
+    /** The checkpoint runs every 64 steps, and may throw to stop the work. */
     public static Steps forRecord(int recordBytes, Runnable checkpoint) {
         return new Steps(
                 FREE + (long) PER_BYTE * recordBytes,

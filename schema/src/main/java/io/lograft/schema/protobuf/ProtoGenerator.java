@@ -28,7 +28,7 @@ public final class ProtoGenerator {
 
     private ProtoGenerator() {}
 
-    /** @param earlier the versions of the message, the newest first, whose numbers and nested messages stay */
+    /** {@code earlier} are the versions of the message, the newest first, whose numbers and nested messages stay. */
     public static String text(DataType type, List<Descriptor> earlier) {
         if (type.kind() != Kind.STRUCT) {
             throw Limits.invalid("Protobuf writes only structs, but this is of the type " + type.kind()

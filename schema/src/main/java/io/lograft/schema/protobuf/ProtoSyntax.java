@@ -7,7 +7,6 @@ import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ExtensionRangeOptions;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
@@ -222,7 +221,7 @@ final class ProtoSyntax {
         fieldSettings(field, scope);
         if (group) {
             scope.types.accept(message(type, scope).build());
-            return field.setType(Type.TYPE_GROUP).setTypeName(type);
+            return field.setType(FieldDescriptorProto.Type.TYPE_GROUP).setTypeName(type);
         }
         tokens.expect(";");
         return field;
@@ -290,12 +289,12 @@ final class ProtoSyntax {
     }
 
     private void defaultValue(FieldDescriptorProto.Builder field) {
-        Type type = field.hasType() ? field.getType() : Type.TYPE_ENUM;
-        if (type == Type.TYPE_STRING) {
+        FieldDescriptorProto.Type type = field.hasType() ? field.getType() : FieldDescriptorProto.Type.TYPE_ENUM;
+        if (type == FieldDescriptorProto.Type.TYPE_STRING) {
             field.setDefaultValueBytes(tokens.string());
-        } else if (type == Type.TYPE_BYTES) {
+        } else if (type == FieldDescriptorProto.Type.TYPE_BYTES) {
             field.setDefaultValue(TextFormat.escapeBytes(tokens.string()));
-        } else if (type == Type.TYPE_BOOL && !tokens.sees("true") && !tokens.sees("false")) {
+        } else if (type == FieldDescriptorProto.Type.TYPE_BOOL && !tokens.sees("true") && !tokens.sees("false")) {
             throw tokens.expected("true or false");
         } else {
             String sign = tokens.takes("-") && !tokens.sees("nan") ? "-" : "";

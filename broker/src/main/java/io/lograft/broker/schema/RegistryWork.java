@@ -11,14 +11,15 @@ import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.Error;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the registry's calls on current metadata, within a bound, and turns what they throw into errors. Thread-safe. */
 final class RegistryWork {
@@ -30,9 +31,9 @@ final class RegistryWork {
     private final MetadataView view;
     private final Barrier barrier;
     /** Apart, so that slow calls that parse a caller's schema cannot keep consumers from looking up IDs. */
-    private final AtomicLong parsingBytes = new AtomicLong();
+    private final PendingBytes parsing = new PendingBytes(PENDING_BYTES_MAX / 2);
 
-    private final AtomicLong otherBytes = new AtomicLong();
+    private final PendingBytes others = new PendingBytes(PENDING_BYTES_MAX);
 
     RegistryWork(MetadataView view, Barrier barrier) {
         this.view = view;
@@ -40,31 +41,29 @@ final class RegistryWork {
     }
 
     /** On the loop. Without a controller, what the node knows is still served, but nothing is reported as missing or wrong. */
-    <P> CompletableFuture<P> run(Executor executor, EventLoop loop, Function<ClusterImage, P> work) {
-        return run(executor, loop, false, work);
+    <P> CompletableFuture<P> run(Worker worker, EventLoop loop, BiFunction<ClusterImage, Runnable, P> work) {
+        return run(worker, loop, false, work);
     }
 
     /** @param onlyCurrent whether any answer from old metadata could be wrong */
     <P> CompletableFuture<P> run(
-            Executor executor, EventLoop loop, boolean onlyCurrent, Function<ClusterImage, P> work) {
+            Worker worker, EventLoop loop, boolean onlyCurrent, BiFunction<ClusterImage, Runnable, P> work) {
         long deadlineMs = loop.clock().monotonicMs() + WAIT_LIMIT_MS;
         CompletableFuture<Boolean> passed = new CompletableFuture<>();
         barrier.confirm(loop, passed::complete);
-        return passed.thenApplyAsync(
-                current -> {
-                    if (onlyCurrent && !current) {
-                        throw stale();
-                    }
-                    if (loop.clock().monotonicMs() > deadlineMs) {
-                        throw busy();
-                    }
-                    try {
-                        return work.apply(view.image());
-                    } catch (LograftException refused) {
-                        throw current || refused.code() == ErrorCode.NOT_ALLOWED ? refused : stale();
-                    }
-                },
-                executor);
+        return passed.thenCompose(current -> worker.run(checkpoint -> {
+            if (onlyCurrent && !current) {
+                throw stale();
+            }
+            if (loop.clock().monotonicMs() > deadlineMs) {
+                throw busy();
+            }
+            try {
+                return work.apply(view.image(), checkpoint);
+            } catch (LograftException refused) {
+                throw current || refused.code() == ErrorCode.NOT_ALLOWED ? refused : stale();
+            }
+        }));
     }
 
     private static LograftException busy() {
@@ -78,22 +77,54 @@ final class RegistryWork {
                 "this node cannot confirm that its schemas are current, because no controller responds; retry");
     }
 
+    /** @param parsedSubject of a call that parses a caller's schema; null for other calls */
     <Q extends Message, P> Handler<Q, P> handler(
-            BiFunction<Q, Request, CompletableFuture<P>> call, Function<Error, P> refusal, boolean parses) {
-        AtomicLong pendingBytes = parses ? parsingBytes : otherBytes;
+            BiFunction<Q, Request, CompletableFuture<P>> call,
+            Function<Error, P> refusal,
+            @Nullable Function<Q, String> parsedSubject) {
         return (message, request, reply) -> {
             long bytes = CALL_BYTES + message.getSerializedSize();
-            CompletableFuture<P> result = pendingBytes.addAndGet(bytes) > Math.max(PENDING_BYTES_MAX, bytes)
-                    ? CompletableFuture.failedFuture(busy())
-                    : call.apply(message, request);
-            var unused = result.whenComplete((response, failure) -> {
-                pendingBytes.addAndGet(-bytes);
+            PendingBytes pending = parsedSubject == null ? others : parsing;
+            String subject = parsedSubject == null ? "" : parsedSubject.apply(message);
+            if (!pending.add(subject, bytes)) {
+                reply.reply(refusal.apply(error(busy())));
+                return;
+            }
+            var unused = call.apply(message, request).whenComplete((response, failure) -> {
+                pending.remove(subject, bytes);
                 reply.reply(failure == null ? response : refusal.apply(error(failure)));
             });
         };
     }
 
-    private static Error error(Throwable failure) {
+    /** What waiting calls hold. A single call of any size is admitted. */
+    private static final class PendingBytes {
+        private final long subjectBytesMax;
+        private final Map<String, Long> bySubject = new HashMap<>();
+        private long total;
+
+        PendingBytes(long subjectBytesMax) {
+            this.subjectBytesMax = subjectBytesMax;
+        }
+
+        synchronized boolean add(String subject, long bytes) {
+            if (total > 0
+                    && (total + bytes > PENDING_BYTES_MAX
+                            || bySubject.getOrDefault(subject, 0L) + bytes > subjectBytesMax)) {
+                return false;
+            }
+            total += bytes;
+            bySubject.merge(subject, bytes, Long::sum);
+            return true;
+        }
+
+        synchronized void remove(String subject, long bytes) {
+            total -= bytes;
+            bySubject.computeIfPresent(subject, (known, held) -> held == bytes ? null : held - bytes);
+        }
+    }
+
+    static Error error(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof LograftException known) {
             return Messages.error(known.code(), String.valueOf(known.getMessage()));

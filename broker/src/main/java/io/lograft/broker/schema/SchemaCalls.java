@@ -38,7 +38,6 @@ import io.lograft.schema.ParsedSchemas;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -46,6 +45,7 @@ import java.util.stream.Stream;
 /** The table of the schema registry's calls. */
 public final class SchemaCalls {
     private static final long CHANGE_LIMIT_MS = 20_000;
+    private static final Worker AT_ONCE = Worker.on(Runnable::run);
     private static final Set<RequestKind> PARSING =
             Set.of(RequestKind.REGISTER_SCHEMA, RequestKind.LOOKUP_SCHEMA, RequestKind.CHECK_SCHEMA);
 
@@ -53,8 +53,8 @@ public final class SchemaCalls {
     private final MetadataView view;
     private final Barrier barrier;
     private final RegistryWork work;
-    private final Executor worker;
-    private final EventLoop planner;
+    private final FairThreads threads;
+    private final Worker planner;
     private final ParsedSchemas parsed;
     private final SchemaValidation validation;
 
@@ -69,8 +69,8 @@ public final class SchemaCalls {
         this.view = view;
         this.barrier = barrier;
         this.work = new RegistryWork(view, barrier);
-        this.worker = resources.registry();
-        this.planner = planner;
+        this.threads = new FairThreads(resources.registry(), SchemaResources.REGISTRY_THREADS);
+        this.planner = Worker.on(planner);
         this.parsed =
                 new ParsedSchemas(new ImageSource(() -> view.image().schemas(), subject -> {}), resources.cacheBytes());
         this.validation = new SchemaValidation(view, barrier, parsed, resources);
@@ -78,6 +78,12 @@ public final class SchemaCalls {
 
     public SchemaValidation validation() {
         return validation;
+    }
+
+    /** The same calls, of which those that switch content validation on first check the topic's schemas. */
+    public List<Call<?, ?>> guarding(List<Call<?, ?>> calls) {
+        ValidationSwitch guard = new ValidationSwitch(view, parsed, threads);
+        return calls.stream().<Call<?, ?>>map(guard::guarded).toList();
     }
 
     public List<Call<?, ?>> calls() {
@@ -94,13 +100,15 @@ public final class SchemaCalls {
                         RequestKind.LOOKUP_SCHEMA,
                         message -> subject(message.getSubject()),
                         LookupSchemaResponse.getDefaultInstance(),
-                        read(worker, SchemaReads::lookup)),
+                        (message, request) -> read(worker(message.getSubject(), request), SchemaReads::lookup)
+                                .apply(message, request)),
                 row(
                         Rpc.CHECK_SCHEMA,
                         RequestKind.CHECK_SCHEMA,
                         message -> subject(message.getSubject()),
                         CheckSchemaResponse.getDefaultInstance(),
-                        read(worker, true, SchemaReads::check)),
+                        (message, request) -> read(worker(message.getSubject(), request), true, SchemaReads::check)
+                                .apply(message, request)),
                 row(
                         Rpc.GET_SCHEMA,
                         RequestKind.GET_SCHEMA,
@@ -113,7 +121,8 @@ public final class SchemaCalls {
                         message -> subject(message.getSubject()),
                         GetSchemaVersionResponse.getDefaultInstance(),
                         (message, request) -> read(
-                                        message.getSerialized() ? worker : Runnable::run, SchemaReads::version)
+                                        message.getSerialized() ? worker(message.getSubject(), request) : AT_ONCE,
+                                        SchemaReads::version)
                                 .apply(message, request)),
                 row(
                         Rpc.LIST_SCHEMA_VERSIONS,
@@ -134,7 +143,7 @@ public final class SchemaCalls {
                         RequestKind.DESCRIBE_SCHEMA_SETTINGS,
                         message -> message.getSubject().isEmpty() ? List.of() : subject(message.getSubject()),
                         DescribeSchemaSettingsResponse.getDefaultInstance(),
-                        read(Runnable::run, true, SchemaReads::settings)),
+                        read(AT_ONCE, true, SchemaReads::settings)),
                 row(
                         Rpc.ALTER_SCHEMA_SETTINGS,
                         RequestKind.ALTER_SCHEMA_SETTINGS,
@@ -152,15 +161,28 @@ public final class SchemaCalls {
             P empty,
             BiFunction<Q, Request, CompletableFuture<P>> call) {
         FieldDescriptor field = empty.getDescriptorForType().findFieldByName("error");
-        @SuppressWarnings("unchecked") // A message's builder builds its own type.
-        Function<Error, P> refusal =
-                error -> (P) empty.toBuilder().setField(field, error).build();
         return new Call<>(
                 type,
                 kind,
                 resources,
                 response -> (Error) response.getField(field),
-                work.handler(call, refusal, PARSING.contains(kind)));
+                work.handler(call, refusal(empty), PARSING.contains(kind) ? SchemaCalls::subjectOf : null));
+    }
+
+    /** Makes responses of the same type as {@code empty}. */
+    @SuppressWarnings("unchecked") // A message's builder builds its own type.
+    static <P extends Message> Function<Error, P> refusal(Message empty) {
+        return error -> (P) empty.toBuilder()
+                .setField(empty.getDescriptorForType().findFieldByName("error"), error)
+                .build();
+    }
+
+    private static String subjectOf(Message message) {
+        return (String) message.getField(message.getDescriptorForType().findFieldByName("subject"));
+    }
+
+    private Worker worker(String subject, Request request) {
+        return threads.of(subject, request.loop().clock());
     }
 
     private static List<Resource> subject(String name) {
@@ -176,34 +198,36 @@ public final class SchemaCalls {
     }
 
     private <Q, P> BiFunction<Q, Request, CompletableFuture<P>> read(
-            Executor executor, BiFunction<SchemaReads, Q, P> answer) {
-        return read(executor, false, answer);
+            Worker worker, BiFunction<SchemaReads, Q, P> answer) {
+        return read(worker, false, answer);
     }
 
     private <Q, P> BiFunction<Q, Request, CompletableFuture<P>> read(
-            Executor executor, boolean onlyCurrent, BiFunction<SchemaReads, Q, P> answer) {
+            Worker worker, boolean onlyCurrent, BiFunction<SchemaReads, Q, P> answer) {
         return (message, request) -> work.run(
-                executor,
+                worker,
                 request.loop(),
                 onlyCurrent,
-                image -> answer.apply(new SchemaReads(image.schemas(), request, parsed), message));
+                (image, checkpoint) ->
+                        answer.apply(new SchemaReads(image.schemas(), request, parsed, checkpoint), message));
     }
 
     /** An ID never changes its meaning, so one that is found needs no barrier. */
     private CompletableFuture<GetSchemaResponse> get(GetSchemaRequest message, Request request) {
-        Executor executor = message.getSerialized() ? worker : Runnable::run;
-        return CompletableFuture.completedFuture(message)
-                .thenApplyAsync(asked -> new SchemaReads(view.image().schemas(), request, parsed).get(asked), executor)
+        Worker worker = message.getSerialized() ? worker("", request) : AT_ONCE;
+        return worker.run(
+                        checkpoint -> new SchemaReads(view.image().schemas(), request, parsed, checkpoint).get(message))
                 .exceptionallyComposeAsync(
-                        missing -> read(executor, SchemaReads::get).apply(message, request), request.loop());
+                        missing -> read(worker, SchemaReads::get).apply(message, request), request.loop());
     }
 
     private CompletableFuture<RegisterSchemaResponse> register(
             RegisterSchemaRequest message, Request request, long deadlineMs) {
         return work.run(
-                        worker,
+                        worker(message.getSubject(), request),
                         request.loop(),
-                        image -> Registration.check(image, message, new SchemaReads(image.schemas(), request, parsed)))
+                        (image, checkpoint) -> Registration.check(
+                                image, message, new SchemaReads(image.schemas(), request, parsed, checkpoint)))
                 .thenCompose(checked -> checked.known()
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> change(
@@ -250,7 +274,7 @@ public final class SchemaCalls {
         // An older controller would call the request invalid.
         CompletableFuture<?> allowed = view.image().level().number() >= FeatureLevel.SCHEMAS
                 ? CompletableFuture.allOf()
-                : work.run(Runnable::run, loop, image -> {
+                : work.run(AT_ONCE, loop, (image, checkpoint) -> {
                     SchemaChanges.requireLevel(image);
                     return image;
                 });

@@ -1,6 +1,7 @@
 package io.lograft.schema.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.Incompatibility;
@@ -9,12 +10,14 @@ import io.lograft.schema.model.Limits;
 import io.lograft.schema.model.ParsedSchema;
 import io.lograft.schema.model.RecordText;
 import io.lograft.schema.model.RecordType;
+import io.lograft.schema.model.Steps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +30,49 @@ public final class AvroSchema implements ParsedSchema, RecordType {
                     key -> KEYS.contains(key) ? KEYS.indexOf(key) : KEYS.size())
             .thenComparing(Comparator.naturalOrder());
 
+    private static final long BYTES_MIN = 4 << 10;
+    private static final long BYTES_PER_CHAR = 6;
+    private static final long BYTES_PER_VALUE = 200;
+
     private final String text;
     private final List<String> referenced;
     private final Schema schema;
+    private final long heapBytes;
     private volatile @Nullable DataType dataType;
 
     /** {@code referenced} are the texts of its references, each after those that it uses. */
     public AvroSchema(String text, Collection<String> referenced) {
-        this.text = JsonText.schema(text).toString();
+        JsonNode tree = JsonText.commentedSchema(text);
+        this.text = tree.toString();
         this.referenced = List.copyOf(referenced);
+        List<JsonNode> trees = Stream.concat(
+                        Stream.of(tree), referenced.stream().map(JsonText::commentedSchema))
+                .toList();
+        long nameChars = trees.stream().mapToLong(each -> nameChars(each, 0)).sum();
+        Limits.checkNames(nameChars);
+        this.heapBytes = BYTES_MIN
+                + nameChars
+                + BYTES_PER_VALUE * trees.stream().mapToLong(AvroSchema::values).sum()
+                + BYTES_PER_CHAR
+                        * (text.length()
+                                + referenced.stream().mapToLong(String::length).sum());
         this.schema = parse(false);
+    }
+
+    private static long values(JsonNode json) {
+        return 1 + json.valueStream().mapToLong(AvroSchema::values).sum();
+    }
+
+    /** At least those of all full names: any string may name a type of the enclosing namespace. */
+    private static long nameChars(JsonNode json, int namespaceChars) {
+        int own = Math.max(
+                namespaceChars,
+                Math.max(
+                        json.path("namespace").asText().length(),
+                        json.path("name").asText().length()));
+        return json.isTextual()
+                ? namespaceChars
+                : json.valueStream().mapToLong(child -> nameChars(child, own)).sum();
     }
 
     private Schema parse(boolean strict) {
@@ -60,6 +96,11 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     }
 
     @Override
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    @Override
     public SchemaType type() {
         return SchemaType.SCHEMA_TYPE_AVRO;
     }
@@ -80,8 +121,8 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     }
 
     @Override
-    public List<Incompatibility> problemsReading(ParsedSchema writer) {
-        return AvroResolution.problems(schema, ((AvroSchema) writer).schema);
+    public List<Incompatibility> problemsReading(ParsedSchema writer, Steps steps) {
+        return AvroResolution.problems(schema, ((AvroSchema) writer).schema, steps);
     }
 
     @Override
@@ -95,8 +136,8 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     }
 
     @Override
-    public void validate(ByteBuffer payload) {
-        AvroReader.read(schema, payload, null);
+    public void validate(ByteBuffer payload, Runnable checkpoint) {
+        AvroReader.read(schema, payload, null, checkpoint);
     }
 
     @Override
@@ -117,7 +158,7 @@ public final class AvroSchema implements ParsedSchema, RecordType {
     static String toJson(Schema schema, ByteBuffer payload) {
         RecordText line = new RecordText(payload.remaining());
         try (JsonGenerator json = JsonText.MAPPER.createGenerator(line)) {
-            AvroReader.read(schema, payload, json);
+            AvroReader.read(schema, payload, json, Steps.UNINTERRUPTED);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -2,7 +2,6 @@ package io.lograft.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Function;
@@ -21,7 +20,7 @@ final class Scalars {
     private Scalars() {}
 
     /** The reader's keywords that not all values of the shape satisfy. */
-    static List<String> narrowed(Node reader, Shape writer) {
+    static List<String> narrowed(Node reader, Shape writer, Lookups lookups) {
         List<String> keywords = switch (writer.kind()) {
             case INTEGER, FRACTION -> List.of("minimum", "maximum", "multipleOf");
             case STRING -> List.of("minLength", "maxLength", "pattern");
@@ -30,19 +29,20 @@ final class Scalars {
             case NULL, BOOLEAN -> List.of();
         };
         return keywords.stream()
-                .filter(keyword -> !holds(keyword, reader, writer))
+                .filter(keyword -> reader.has(keyword) || reader.has(exclusive(keyword)))
+                .filter(keyword -> !holds(keyword, reader, writer, lookups))
                 .toList();
     }
 
-    private static boolean holds(String keyword, Node reader, Shape writer) {
+    private static boolean holds(String keyword, Node reader, Shape writer, Lookups lookups) {
         JsonNode wanted = reader.get(keyword);
-        Stream<JsonNode> given = writer.all().stream().map(schema -> schema.get(keyword));
+        Stream<JsonNode> given = writer.having(keyword).stream().map(schema -> schema.get(keyword));
         return switch (keyword) {
             case "pattern" ->
                 !wanted.isTextual()
                         || given.anyMatch(wanted::equals)
                         || writer.value()
-                                .filter(value -> new SafePattern(wanted.asText()).find(value.asText()))
+                                .filter(value -> lookups.matches(reader, wanted.asText(), value.asText()))
                                 .isPresent();
             case "uniqueItems" -> !wanted.booleanValue() || given.anyMatch(JsonNode::booleanValue);
             case "multipleOf" ->
@@ -93,7 +93,7 @@ final class Scalars {
         }
         return Stream.concat(
                 known.map(value -> bound(keyword, value, false)),
-                shape.all().stream().flatMap(schema -> bounds(schema, keyword)));
+                shape.all().flatMap(schema -> bounds(schema, keyword)));
     }
 
     private static BigDecimal measure(JsonNode value) {
@@ -107,13 +107,21 @@ final class Scalars {
     private static Stream<Bound> bounds(Node schema, String keyword) {
         JsonNode plain = schema.get(keyword);
         // Draft 4 has a flag where later drafts have a second number.
-        JsonNode exclusive =
-                keyword.endsWith("imum") ? schema.get("exclusiveM" + keyword.substring(1)) : MissingNode.getInstance();
+        JsonNode exclusive = schema.get(exclusive(keyword));
         return Stream.concat(
                 Stream.of(plain)
                         .filter(JsonNode::isNumber)
                         .map(number -> bound(keyword, decimal(number), exclusive.booleanValue())),
                 Stream.of(exclusive).filter(JsonNode::isNumber).map(number -> bound(keyword, decimal(number), true)));
+    }
+
+    /** Names no keyword unless this one bounds numbers. */
+    private static String exclusive(String keyword) {
+        return switch (keyword) {
+            case "minimum" -> "exclusiveMinimum";
+            case "maximum" -> "exclusiveMaximum";
+            default -> "";
+        };
     }
 
     private static Bound bound(String keyword, BigDecimal value, boolean exclusive) {

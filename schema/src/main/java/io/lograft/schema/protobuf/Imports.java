@@ -32,6 +32,7 @@ import com.google.type.QuaternionProto;
 import com.google.type.TimeOfDayProto;
 import io.lograft.base.text.Values;
 import io.lograft.schema.model.Limits;
+import io.lograft.schema.model.Reading;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -100,9 +101,23 @@ final class Imports {
             .collect(Collectors.toUnmodifiableMap(FileDescriptor::getName, file -> file));
 
     private final Map<String, FileDescriptor> files = new HashMap<>(GOOGLE);
+    private final Reading reading;
+
+    Imports(Reading reading) {
+        this.reading = reading;
+    }
+
+    Reading reading() {
+        return reading;
+    }
 
     static boolean isBuiltIn(String name) {
         return GOOGLE.containsKey(name) || CONFLUENT.containsKey(name);
+    }
+
+    /** Whether all schemas use this one instance. */
+    static boolean isShared(FileDescriptor file) {
+        return file.equals(GOOGLE.get(file.getName()));
     }
 
     /** Google's files are never replaced, because they import each other. */
@@ -113,10 +128,11 @@ final class Imports {
     }
 
     FileDescriptor link(FileDescriptorProto proto) {
+        Limits.checkNames(DescriptorSize.of(proto).nameChars());
         try {
             return FileDescriptor.buildFrom(
                     proto, proto.getDependencyList().stream().map(this::file).toArray(FileDescriptor[]::new));
-        } catch (DescriptorValidationException invalid) {
+        } catch (DescriptorValidationException | IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw Limits.invalid("the Protobuf schema is invalid: " + Limits.detail(invalid.getMessage()));
         }
     }

@@ -9,8 +9,12 @@ import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.model.Incompatibility;
 import io.lograft.schema.model.Limits;
 import io.lograft.schema.model.ParsedSchema;
+import io.lograft.schema.model.Reading;
 import io.lograft.schema.model.RecordMismatch;
+import io.lograft.schema.model.Source;
+import io.lograft.schema.model.Steps;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,14 +33,36 @@ public final class ProtobufSchema implements ParsedSchema {
     /** Records mostly have the type of the one before. */
     private volatile @Nullable ProtoMessage last;
 
-    /** {@code referenced} maps imports to their texts, each after those that it imports. */
-    public ProtobufSchema(String given, Map<String, String> referenced) {
-        Imports imports = new Imports();
-        referenced.forEach((name, source) ->
-                imports.add(name, () -> ProtoFiles.parse(name, asText(source, imports), imports)));
+    public ProtobufSchema(Source source, Reading reading) {
+        Imports imports = imports(source, reading, new HashMap<>());
         // A descriptor takes the same path as a text, so that both give the same schema.
-        this.text = asText(given, imports);
+        this.text = asText(source.text(), imports);
         this.file = ProtoFiles.parse("", text, imports);
+    }
+
+    /** Each file imports what its own references name. */
+    private static Imports imports(
+            Source source, Reading reading, Map<Map.Entry<String, Source>, FileDescriptor> parsed) {
+        Imports imports = new Imports(reading);
+        if (reading == Reading.FORMER) {
+            source.references()
+                    .forEach((name, other) ->
+                            imports.add(name, () -> ProtoFiles.parse(name, asText(other.text(), imports), imports)));
+            return imports;
+        }
+        for (Map.Entry<String, Source> reference : source.nearestFirst()) {
+            imports.add(reference.getKey(), () -> {
+                FileDescriptor file = parsed.get(reference);
+                if (file == null) {
+                    Imports own = imports(reference.getValue(), reading, parsed);
+                    file = ProtoFiles.parse(
+                            reference.getKey(), asText(reference.getValue().text(), own), own);
+                    parsed.put(reference, file);
+                }
+                return file;
+            });
+        }
+        return imports;
     }
 
     private static String asText(String source, Imports imports) {
@@ -46,7 +72,10 @@ public final class ProtobufSchema implements ParsedSchema {
         try {
             FileDescriptorProto proto =
                     FileDescriptorProto.parseFrom(Base64.getDecoder().decode(source));
-            return ProtoPrinter.print(imports.link(proto));
+            return ProtoPrinter.print(imports.link(proto.toBuilder()
+                    .addAllDependency(proto.getOptionDependencyList())
+                    .clearOptionDependency()
+                    .build()));
         } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
             throw Limits.invalid("the schema is neither a .proto file nor a FileDescriptorProto in base64: "
                     + Limits.detail(malformed.getMessage()));
@@ -80,6 +109,15 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public long heapBytes() {
+        return Imports.closure(file).stream()
+                        .filter(each -> !Imports.isShared(each))
+                        .mapToLong(each -> DescriptorSize.of(each.toProto()).heapBytes())
+                        .sum()
+                + 2L * text.length();
+    }
+
+    @Override
     public String text() {
         return text;
     }
@@ -90,8 +128,8 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public List<Incompatibility> problemsReading(ParsedSchema writer) {
-        return ProtoEvolution.problems(file, ((ProtobufSchema) writer).file);
+    public List<Incompatibility> problemsReading(ParsedSchema writer, Steps steps) {
+        return ProtoEvolution.problems(file, ((ProtobufSchema) writer).file, steps);
     }
 
     /** No indexes stand for the first message. */

@@ -1,5 +1,6 @@
 package io.lograft.sql.format;
 
+import io.lograft.schema.SubjectSchemas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.proto.v1.Schema;
@@ -97,7 +98,7 @@ public final class RegistryWriter {
         }
     }
 
-    private static Schema made(Encoding encoding, RowType columns, boolean key) {
+    private Schema made(Encoding encoding, RowType columns, boolean key) {
         if ((key || encoding.layout().unwrapped())
                 && columns.getFieldCount() == 1
                 && encoding.format() != Format.PROTOBUF) {
@@ -106,14 +107,12 @@ public final class RegistryWriter {
         String name = encoding.schemaName() == null && encoding.format() == Format.AVRO_SR
                 ? AVRO_RECORD
                 : encoding.schemaName();
-        return PlainJson.schema(
-                encoding.format().language(),
-                SchemaTypes.struct(
+        return SubjectSchemas.next( encoding.format().language(), SchemaTypes.struct(
                                 columns,
                                 !(encoding.format() == Format.PROTOBUF
                                                 && encoding.layout().ksqlDb())
                                         || encoding.layout().optionalFields())
-                        .with(DataType.Notes.NONE.withName(name)));
+                        .with(DataType.Notes.NONE.withName(name)), subject, registry);
     }
 
     /** Registers a schema that was made, unless that is done. */

@@ -1,13 +1,19 @@
 package io.lograft.cli.apply;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.cli.common.Connection;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigSetting;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.SecurityAdmin;
 import io.lograft.client.TopicDescription;
 import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.DescribeLinksRequest;
+import io.lograft.proto.v1.LinkStatus;
 import io.lograft.proto.v1.ListAclsResponse;
+import io.lograft.proto.v1.MirrorState;
 import io.lograft.proto.v1.QuotaEntity;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -56,7 +63,7 @@ record ClusterContents(
     private static ClusterContents read(
             Admin admin, Set<Section> sections, Function<List<TopicDescription>, Stream<String>> subjects) {
         List<TopicDescription> all = sections.contains(Section.topics) || sections.contains(Section.schemas)
-                ? admin.describeTopics().join()
+                ? topicsWithLinks(admin)
                 : List.of();
         Map<String, String> settings = new TreeMap<>();
         Map<String, TopicDescription> topics = new TreeMap<>();
@@ -88,6 +95,37 @@ record ClusterContents(
                 acls.getEnforced(),
                 quotas,
                 RegistryContents.read(admin.schemas(), sections, subjects.apply(all), all));
+    }
+
+    /** A node of 0.2.0 names no topic's link, so the links are asked too, if the caller may. */
+    private static List<TopicDescription> topicsWithLinks(Admin admin) {
+        List<TopicDescription> topics = admin.describeTopics().join();
+        Map<String, String> links = new HashMap<>();
+        try {
+            for (LinkStatus link : admin.links()
+                    .describe(DescribeLinksRequest.getDefaultInstance())
+                    .join()
+                    .getLinksList()) {
+                link.getTopicsList().stream()
+                        .filter(topic -> topic.getState() != MirrorState.MIRROR_STATE_PROMOTED)
+                        .forEach(topic ->
+                                links.put(topic.getName(), link.getLink().getName()));
+            }
+        } catch (CompletionException failure) {
+            if (Stream.of(ErrorCode.NOT_ALLOWED, ErrorCode.UNSUPPORTED_VERSION)
+                    .noneMatch(code -> Connection.isRefusal(failure, code))) {
+                throw failure;
+            }
+        }
+        return topics.stream()
+                .map(topic -> new TopicDescription(
+                        topic.name(),
+                        topic.id(),
+                        topic.partitions(),
+                        topic.configs(),
+                        topic.inheritedConfigs(),
+                        links.getOrDefault(topic.name(), topic.link())))
+                .toList();
     }
 
     /** Whether the cluster, the SQL server, a migration or Connect keeps its state in the topic. Connect's three are known by their names' ends. */

@@ -77,8 +77,10 @@ record Plan(
         acls.checkCaller();
         acls.create();
         acls.deleteOthers();
-        new ConfigPlan(plan, ConfigTarget.cluster(), "cluster", "", prune)
-                .add(PRUNE, wanted.settings(), cluster.settings());
+        ConfigPlan defaults = new ConfigPlan(plan, ConfigTarget.cluster(), "cluster", "", prune);
+        Map<String, Set<String>> held =
+                defaults.changesDeletion(wanted.settings(), cluster.settings()) ? topics.holdDeletion() : Map.of();
+        defaults.add(PRUNE, wanted.settings(), cluster.settings(), Set.of());
         schemaSettings.open();
         if (mayImport) {
             new SchemaRebuild(plan, wanted, versions, schemaSettings).add(registry);
@@ -86,7 +88,7 @@ record Plan(
         // After the imports, whose texts must not be normalized.
         schemaSettings.configure();
         new SchemaPlan(plan, registry, versions, schemaSettings, schemaDeletions).add(wanted.schemas());
-        topics.createAndUpdate();
+        topics.createAndUpdate(held);
         topics.delete();
         schemaDeletions.add();
         schemaSettings.close();

@@ -57,6 +57,9 @@ final class SchemaDeletions {
 
     /** Deletes a version so that it can be registered again, and says whether it may. */
     boolean deleteNow(SchemaEntry entry, VersionKey key, boolean exists) {
+        if (registry.mirrored().contains(key.subject())) {
+            return false;
+        }
         delete(key, "version " + key.number() + ", to register it again as the latest", exists);
         if (prune) {
             versions.get(key)
@@ -107,10 +110,13 @@ final class SchemaDeletions {
     private Set<String> unlistedSubjects(List<SchemaVersion> live) {
         Set<String> subjects = live.stream().map(SchemaVersion::getSubject).collect(Collectors.toSet());
         wanted.schemas().forEach(entry -> subjects.remove(entry.subject()));
-        subjects.removeAll(registry.mirrored());
-        subjects.removeIf(subject ->
-                wanted.keepTopics().stream().anyMatch(keep -> keep.test(subject.replaceFirst("-(key|value)$", ""))));
+        subjects.removeIf(this::isKept);
         return subjects;
+    }
+
+    private boolean isKept(String subject) {
+        return registry.mirrored().contains(subject)
+                || wanted.keepTopics().stream().anyMatch(keep -> keep.test(subject.replaceFirst("-(key|value)$", "")));
     }
 
     private Set<VersionKey> unlistedVersions(List<SchemaVersion> live) {
@@ -126,7 +132,7 @@ final class SchemaDeletions {
         live.stream()
                 .filter(version -> version.getVersion() > last.getOrDefault(version.getSubject(), Integer.MAX_VALUE))
                 .forEach(version -> single.add(VersionKey.of(version)));
-        single.removeIf(key -> listed.contains(key) || registry.mirrored().contains(key.subject()));
+        single.removeIf(key -> listed.contains(key) || isKept(key.subject()));
         return single;
     }
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject empty for the registry's settings
  * @param schema null if the entry has only settings
  * @param referencedAs the version by which later entries name it, whatever number it gets; 0 for none
+ * @param exportedAs the number that {@code export} wrote, also if the entry was edited since; 0 for none
  * @param deleted whether it is a soft-deleted version
  * @param exported the version that it was, with its ID; null unless the entry is as {@code export} wrote it
  */
@@ -33,6 +34,7 @@ record SchemaEntry(
         @Nullable Schema schema,
         SchemaSettings settings,
         int referencedAs,
+        int exportedAs,
         boolean deleted,
         @Nullable SchemaVersion exported) {
     private static final List<String> SETTINGS = List.of("compatibility", "normalize", "mode");
@@ -44,7 +46,7 @@ record SchemaEntry(
     private static final List<String> EXPORTED_KEYS = List.of("version", "id", "guid", "checksum");
 
     static SchemaEntry ofRegistry(YamlValue entry) {
-        return new SchemaEntry(entry.where(), "", null, settings(entry, entry.fields(SETTINGS)), 0, false, null);
+        return new SchemaEntry(entry.where(), "", null, settings(entry, entry.fields(SETTINGS)), 0, 0, false, null);
     }
 
     /** A file is relative to the directory. */
@@ -56,7 +58,7 @@ record SchemaEntry(
                 && KEYS.stream()
                         .filter(fields::containsKey)
                         .allMatch(key -> key.equals("subject") || SETTINGS.contains(key))) {
-            return new SchemaEntry(entry.where(), subject, null, settings, 0, false, null);
+            return new SchemaEntry(entry.where(), subject, null, settings, 0, 0, false, null);
         }
         Schema schema = schema(entry, fields, directory);
         boolean deleted = YamlValue.isTrue(fields.get("deleted"));
@@ -66,7 +68,7 @@ record SchemaEntry(
             if (deleted) {
                 throw entry.invalid("only an exported version can be listed as deleted; remove the entry instead");
             }
-            return new SchemaEntry(entry.where(), subject, schema, settings, referencedAs, false, null);
+            return new SchemaEntry(entry.where(), subject, schema, settings, referencedAs, 0, false, null);
         }
         Map<String, YamlValue> parts = origin.fields(EXPORTED_KEYS);
         SchemaVersion version = SchemaVersion.newBuilder()
@@ -84,7 +86,8 @@ record SchemaEntry(
                 subject,
                 schema,
                 settings,
-                referencedAs > 0 ? referencedAs : version.getVersion(),
+                referencedAs,
+                version.getVersion(),
                 deleted,
                 unedited ? version : null);
     }

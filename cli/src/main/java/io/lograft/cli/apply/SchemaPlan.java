@@ -72,8 +72,12 @@ final class SchemaPlan {
                         subjects.computeIfAbsent(entry.subject(), Subject::new).add(entry, bound(schema), last);
                 deletions.keep(new VersionKey(entry.subject(), number));
                 numbers.put(new VersionKey(entry.subject(), LAST), number);
-                // An entry that was copied from an exported one has its number too.
-                numbers.putIfAbsent(new VersionKey(entry.subject(), entry.referencedAs()), number);
+                if (entry.referencedAs() > 0) {
+                    numbers.put(new VersionKey(entry.subject(), entry.referencedAs()), number);
+                } else {
+                    // An entry that was copied from an exported one has its number too.
+                    numbers.putIfAbsent(new VersionKey(entry.subject(), entry.exportedAs()), number);
+                }
             } catch (LograftException invalid) {
                 plan.refuse(entry.where(), String.valueOf(invalid.getMessage()));
             }

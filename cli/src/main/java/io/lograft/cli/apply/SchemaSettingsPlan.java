@@ -36,7 +36,8 @@ final class SchemaSettingsPlan {
         after.replaceAll((subject, listed) -> {
             SchemaSettings kept =
                     registry.own(subject).toBuilder().mergeFrom(listed).build();
-            if (registry.mirrored().contains(subject)) {
+            // Files without that section may leave the settings to somebody else.
+            if (registry.mirrored().contains(subject) || !wanted.sections().contains(Section.registry)) {
                 return kept;
             }
             if (!prune) {

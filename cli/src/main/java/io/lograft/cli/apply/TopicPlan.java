@@ -5,6 +5,7 @@ import io.lograft.client.NewTopic;
 import io.lograft.client.TopicDescription;
 import io.lograft.proto.LocalSettings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +17,31 @@ import java.util.stream.Collectors;
 record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Pruning pruning) {
     private static final String KIND = "topic";
 
-    void createAndUpdate() {
+    /** For the topics whose own retention changes after the cluster's defaults. Returns the keys that each holds until then. */
+    Map<String, Set<String>> holdDeletion() {
+        Map<String, Set<String>> held = new HashMap<>();
+        wanted.topics().forEach((name, entry) -> {
+            TopicDescription topic = cluster.topics().get(name);
+            if (topic != null
+                    && topic.link().isEmpty()
+                    && settings(topic).changesDeletion(entry.config(), topic.configs())) {
+                held.put(name, settings(topic).holdDeletion(topic.configs()));
+            }
+        });
+        return held;
+    }
+
+    private ConfigPlan settings(TopicDescription topic) {
+        return new ConfigPlan(plan, ConfigTarget.topic(topic.name()), KIND, topic.name(), pruning.enabled());
+    }
+
+    void createAndUpdate(Map<String, Set<String>> held) {
         wanted.topics().forEach((name, entry) -> {
             TopicDescription topic = cluster.topics().get(name);
             if (topic == null) {
                 create(name, entry);
             } else {
-                configure(topic, entry);
+                configure(topic, entry, held.getOrDefault(name, Set.of()));
                 resize(topic, entry);
             }
         });
@@ -48,7 +67,7 @@ record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Pruning
                 admin -> admin.createTopic(topic));
     }
 
-    private void configure(TopicDescription topic, ClusterFile.TopicEntry entry) {
+    private void configure(TopicDescription topic, ClusterFile.TopicEntry entry, Set<String> held) {
         Map<String, String> stored = new TreeMap<>(topic.configs());
         if (!topic.link().isEmpty()) {
             stored.keySet()
@@ -59,8 +78,7 @@ record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Pruning
                 }
             });
         }
-        new ConfigPlan(plan, ConfigTarget.topic(topic.name()), KIND, topic.name(), pruning.enabled())
-                .add(entry.where(), entry.config(), stored);
+        settings(topic).add(entry.where(), entry.config(), stored, held);
     }
 
     private void refuseMirror(String where, TopicDescription topic, String what) {

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.op.TopicSettings;
 import io.lograft.metadata.schema.Subjects;
+import io.lograft.proto.v1.DescribeLinksResponse;
+import io.lograft.proto.v1.MirrorTopic;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Resolved;
@@ -81,6 +84,39 @@ final class ExportApplyTest {
             }
         }
         assertTrue(reverted >= RUNS / 2, reverted + " of " + RUNS + " exports were accepted");
+    }
+
+    @Test
+    void noStepMixesATopicsOldRetentionWithNewDefaults() throws CommandFailure {
+        MemoryCluster cluster = new MemoryCluster();
+        String before = "settings: {log.cleanup.policy: compact}\ntopics: [{name: ledger}]";
+        take(steps(PlanTest.file(before), cluster, Pruning.ON, ""), cluster);
+        ClusterFile after =
+                PlanTest.file("settings: {log.retention.ms: 1d}\ntopics: [{name: ledger, config: {retention.ms: -1}}]");
+
+        for (Plan.Step step : steps(after, cluster, Pruning.ON, "")) {
+            take(List.of(step), cluster);
+            TopicSettings ledger =
+                    TopicSettings.of(cluster.image().topic("ledger").configs());
+            assertTrue(
+                    !ledger.delete() || ledger.retentionMs() < 0, step.changes().toString());
+        }
+        assertEquals(
+                Map.of("retention.ms", "-1"), cluster.image().topic("ledger").overrides());
+    }
+
+    @Test
+    void aMirrorTopicThatOnlyItsLinkNamesIsNotPruned() throws CommandFailure {
+        MemoryCluster cluster = new MemoryCluster();
+        take(steps(PlanTest.file("topics: [{name: copy}]"), cluster, Pruning.ON, ""), cluster);
+        DescribeLinksResponse.Builder links = DescribeLinksResponse.newBuilder();
+        links.addLinksBuilder()
+                .addTopics(MirrorTopic.newBuilder().setName("copy"))
+                .getLinkBuilder()
+                .setName("old");
+        cluster.links = links.build();
+
+        assertEquals(List.of(), steps(PlanTest.file("topics: []"), cluster, Pruning.ON, ""));
     }
 
     private static ClusterFile export(MemoryCluster cluster) {

@@ -53,6 +53,7 @@ import io.lograft.proto.v1.AlterSchemaSettingsResponse;
 import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.proto.v1.DeleteSchemaVersionsResponse;
+import io.lograft.proto.v1.DescribeLinksResponse;
 import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
 import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.ListAclsResponse;
@@ -83,6 +84,8 @@ final class MemoryCluster implements Net, EventLoop {
     private final Admin admin;
     private ClusterImage image = ClusterImage.EMPTY;
     private boolean running;
+    /** The topics do not name these links, as with a node of 0.2.0. */
+    DescribeLinksResponse links = DescribeLinksResponse.getDefaultInstance();
 
     MemoryCluster() {
         Endpoint endpoint = Endpoint.newBuilder().setHost("memory").setPort(1).build();
@@ -145,6 +148,7 @@ final class MemoryCluster implements Net, EventLoop {
                 Rpc.CREATE_TOPIC,
                 request -> commit(CreateTopic.decide(
                         image, new CreateTopic.Request(request, new TopicId(1, image.version())), 0)));
+        serve(Rpc.DESCRIBE_LINKS, request -> links);
         serve(Rpc.DELETE_TOPIC, request -> commit(DeleteTopic.decide(image, request, 0)));
         serve(Rpc.ADD_PARTITIONS, request -> commit(AddPartitions.decide(image, request, 0)));
         serve(Rpc.ALTER_CONFIG, request -> commit(AlterConfig.decide(image, request, 0)));

@@ -130,7 +130,9 @@ final class SchemaPlanTest {
         add("b", text("b"));
         add("a", "[\"R\"]", to("b", 1));
         add("b", "[\"R\"]", to("a", 1));
-        assertEquals(List.of("- schema b: version 2", "- schema a: version 2", "- schema b", "- schema a"), pruned("schemas: []"));
+        assertEquals(
+                List.of("- schema b: version 2", "- schema a: version 2", "- schema b", "- schema a"),
+                pruned("schemas: []"));
     }
 
     @Test
@@ -138,6 +140,24 @@ final class SchemaPlanTest {
         add("t-value", text("a"));
         mirrored.add("t-value");
         assertEquals(List.of(), pruned("schemas: []"));
+        mirrored.add("s");
+        List.of("a", "b").forEach(doc -> add("s", text(doc)));
+        assertEquals(List.of(), pruned(listing("b", "a")));
+    }
+
+    @Test
+    void keepTopicsSparesTheLaterVersionsOfAListedSubject() {
+        List.of("a", "b").forEach(doc -> add("s", text(doc)));
+        assertEquals(List.of(), pruned(listing("a") + "keepTopics: ['*']"));
+    }
+
+    @Test
+    void theLastOfTwoEntriesWithOneReferencedAsCounts() {
+        List.of("a", "b").forEach(doc -> add("s", text(doc)));
+        add("user", "[\"R\"]", to("s", 2));
+        String user = "- {subject: user, schema: '[\"R\"]', references: [{name: R, subject: s, version: 7}]}";
+        assertEquals(
+                List.of(), pruned(listing("a", "b").replace("{subject: s,", "{subject: s, referencedAs: 7,") + user));
     }
 
     @Test
@@ -154,7 +174,8 @@ final class SchemaPlanTest {
                         "~ schema s: compatibility NONE -> (default)",
                         "+ schema s: version 1",
                         "~ schema t: mode (default) -> READONLY"),
-                pruned(listing("a") + "- {subject: t, mode: readonly}"));
+                pruned(listing("a") + "- {subject: t, mode: readonly}\nregistry: {}"));
+        assertEquals(List.of("+ schema s: version 1"), pruned(listing("a")), "without the section registry");
     }
 
     @Test

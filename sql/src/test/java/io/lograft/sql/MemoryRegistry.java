@@ -20,6 +20,10 @@ public final class MemoryRegistry implements SchemaRegistry {
     public int register(String subject, Schema schema) {
         versions.add(SchemaVersion.newBuilder()
                 .setSubject(subject)
+                .setVersion(1
+                        + (int) versions.stream()
+                                .filter(version -> version.getSubject().equals(subject))
+                                .count())
                 .setRegistered(
                         RegisteredSchema.newBuilder().setId(versions.size() + 1).setSchema(schema))
                 .build());
@@ -57,6 +61,8 @@ public final class MemoryRegistry implements SchemaRegistry {
 
     @Override
     public SchemaVersion version(String subject, int number) {
-        return last(version -> version.getSubject().equals(subject), ErrorCode.UNKNOWN_SUBJECT);
+        return last(
+                version -> version.getSubject().equals(subject) && (number < 0 || version.getVersion() == number),
+                ErrorCode.UNKNOWN_SUBJECT);
     }
 }

@@ -58,6 +58,7 @@ record RestSource(RestRegistry rest) implements SourceRegistry {
                     .map(json -> SchemaVersion.newBuilder()
                             .setSubject(json.path("subject").asText())
                             .setVersion(json.path("version").asInt())
+                            .setDeleted(json.path("deleted").asBoolean())
                             .setRegistered(RegisteredSchema.newBuilder()
                                     .setId(json.path("id").asInt()))
                             .build())

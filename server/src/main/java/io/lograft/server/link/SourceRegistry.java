@@ -11,7 +11,7 @@ interface SourceRegistry {
     /** With the soft-deleted ones. */
     Set<String> subjects();
 
-    /** A page of each subject's highest version, without the schemas. Empty if the registry cannot list them. */
+    /** A page of each subject's highest version, without the schemas. Empty if the registry cannot list them. Not every registry marks the soft-deleted ones. */
     List<SchemaVersion> highest(int offset, int limit);
 
     /** Empty for an unknown subject. */

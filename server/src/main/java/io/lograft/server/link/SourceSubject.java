@@ -25,20 +25,29 @@ record SourceSubject(
         List<SchemaVersion> fresh,
         SchemaSettings settings) {
 
-    /** A recreated subject has the same numbers with other IDs. So the highest copy is compared, and one that {@code turn} chooses. */
-    static SourceSubject read(SourceRegistry source, LinkedSubjects local, String name, int turn) {
+    /** A recreated subject has the same numbers with other IDs. So {@code every} copy is compared, or the highest and one that {@code turn} chooses. */
+    static SourceSubject read(SourceRegistry source, LinkedSubjects local, String name, int turn, boolean every) {
         // In this order, a version that is added in between is not taken for a deleted one.
         Set<Integer> all = new TreeSet<>(source.numbers(name, true));
-        Set<Integer> live = source.numbers(name, false);
+        Set<Integer> live = new TreeSet<>(source.numbers(name, false));
         NavigableMap<Integer, StoredVersion> copied = copies(local, name);
         copied.keySet().retainAll(all);
+        if (copied.entrySet().stream()
+                .anyMatch(copy -> !copy.getValue().getDeleted() && !live.contains(copy.getKey()))) {
+            // A list from a node that lags looks like a soft deletion.
+            live.addAll(source.numbers(name, false));
+        }
         copied.entrySet()
                 .removeIf(copy -> copy.getValue().getDeleted()
                         && live.contains(copy.getKey())
                         && (local.isOfMirror(name)
                                 || LocalVersions.revivesInPlace(copy.getValue(), copy.getKey(), local)));
         if (!copied.isEmpty()
-                && Stream.of(copied.lastEntry(), List.copyOf(copied.entrySet()).get(turn % copied.size()))
+                && (every
+                                ? copied.entrySet().stream()
+                                : Stream.of(
+                                        copied.lastEntry(),
+                                        List.copyOf(copied.entrySet()).get(turn % copied.size())))
                         .distinct()
                         .anyMatch(copy -> source.version(name, copy.getKey())
                                         .getRegistered()

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -54,16 +55,15 @@ final class SubjectCopy {
         this.readers = readers;
     }
 
-    /** Returns the refusals by subject; one holds up no other. Throws if a registry is unavailable. */
-    Map<String, LograftException> follow(Collection<String> names, int turn) {
-        read(names, turn);
+    /**
+     * Returns the refusals by subject; one holds up no other. Throws if a registry is unavailable.
+     *
+     * @param inFull the subjects in which every ID is compared
+     */
+    Map<String, LograftException> follow(Collection<String> names, int turn, Predicate<String> inFull) {
+        read(names, turn, inFull);
         eachImport(request -> registry.register(request.build()));
-        // A referrer usually has the higher ID. One that stays keeps what it references.
-        subjects.values().stream()
-                .filter(subject -> local.isFollowed(subject.name()))
-                .flatMap(this::deleted)
-                .sorted(Comparator.comparingInt(StoredVersion::getId).reversed())
-                .forEach(version -> attempt(version.getSubject(), () -> delete(version)));
+        delete(notLive().filter(this::isShownAsDeleted));
         subjects.values().stream()
                 .filter(SourceSubject::exists)
                 .forEach(subject -> attempt(subject.name(), () -> configure(subject.name(), subject.settings())));
@@ -71,9 +71,20 @@ final class SubjectCopy {
         return refusals;
     }
 
+    /** After {@link #follow}, the live copies of which the source has shown no trace. */
+    Stream<StoredVersion> absent() {
+        return notLive().filter(version -> !isShownAsDeleted(version));
+    }
+
+    /** A referrer usually has the higher ID. One that stays keeps what it references. */
+    void delete(Stream<StoredVersion> versions) {
+        versions.sorted(Comparator.comparingInt(StoredVersion::getId).reversed())
+                .forEach(version -> attempt(version.getSubject(), () -> delete(version)));
+    }
+
     /** Changes nothing. Only an ID that is taken can conflict. Versions with references can be judged only once these are copied. */
     Map<String, LograftException> check(Collection<String> names) {
-        read(names, 0);
+        read(names, 0, name -> false);
         eachImport(request -> {
             if (image.schemas().containsKey(request.getId())
                     && request.getSchema().getReferencesList().stream()
@@ -86,13 +97,15 @@ final class SubjectCopy {
     }
 
     /** With the subjects that new versions reference. */
-    private void read(Collection<String> names, int turn) {
+    private void read(Collection<String> names, int turn, Predicate<String> inFull) {
         for (Collection<String> unread = names; !unread.isEmpty(); ) {
             Queue<String> queue = new ConcurrentLinkedQueue<>(unread);
             Runnable reader = () -> Stream.generate(queue::poll)
                     .takeWhile(name -> name != null)
-                    .forEach(name ->
-                            attempt(name, () -> subjects.put(name, SourceSubject.read(source, local, name, turn))));
+                    .forEach(name -> attempt(
+                            name,
+                            () -> subjects.put(
+                                    name, SourceSubject.read(source, local, name, turn, inFull.test(name)))));
             CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(reader, readers))
                             .limit(Math.min(READERS_MAX, unread.size()))
                             .toArray(CompletableFuture<?>[]::new))
@@ -164,6 +177,19 @@ final class SubjectCopy {
                             + ", which the link cannot read at the source; check the link's rights there");
         }
         return found;
+    }
+
+    /** Whether the source has soft-deleted it, or has given its number to a version that is now here. */
+    private boolean isShownAsDeleted(StoredVersion version) {
+        Map<Integer, Integer> shown = numbers.getOrDefault(version.getSubject(), Map.of());
+        return shown.containsValue(version.getVersion())
+                || (shown.containsKey(version.getSourceVersion()) && !refusals.containsKey(version.getSubject()));
+    }
+
+    private Stream<StoredVersion> notLive() {
+        return subjects.values().stream()
+                .filter(subject -> local.isFollowed(subject.name()))
+                .flatMap(this::deleted);
     }
 
     /** The live local versions that the source has soft-deleted, and the link's copies that it has removed. */

@@ -11,10 +11,13 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the subjects that a link compares with its source. A registry does not announce its changes, so each round reads one page of the subjects'
@@ -31,6 +34,9 @@ final class SubjectRounds {
     /** Kept until they are in line. */
     private final Set<String> due = new TreeSet<>();
 
+    /** The copies whose versions the last round was the first to miss at the source. */
+    private Set<StoredVersion> missed = Set.of();
+
     private List<String> inOtherContexts = List.of();
     private int offset;
     private int turn;
@@ -42,7 +48,7 @@ final class SubjectRounds {
 
     void next(SourceRegistry source, LinkedSubjects local) {
         if (waiting.isEmpty()) {
-            waiting.addAll(subjects(source, local));
+            waiting.addAll(subjects(source, local, name -> true));
             waiting.stream()
                     .filter(name -> local.image().schemas().versions(name).isEmpty())
                     .forEach(due::add);
@@ -56,35 +62,50 @@ final class SubjectRounds {
         page.stream()
                 .filter(version -> !isInOtherContext(version.getSubject()) && !isCopied(version, local))
                 .forEach(version -> due.add(version.getSubject()));
-        Map<String, LograftException> refusals = new SubjectCopy(source, registry, local, readers).follow(due, turn);
+        SubjectCopy copy = new SubjectCopy(source, registry, local, readers);
+        Map<String, LograftException> refusals = copy.follow(due, turn, name -> false);
         due.clear();
+        followRemovals(source, copy);
         refusals.keySet().stream().filter(name -> !name.isEmpty()).forEach(due::add);
         report(refusals);
     }
 
-    /** Compares the subjects of these topics, and each one whose highest version is not known to be here. */
+    /** A node that lags, or a registry that has lost its data, lacks versions too. So two rounds must agree, and the source must have a subject. */
+    private void followRemovals(SourceRegistry source, SubjectCopy copy) {
+        Set<StoredVersion> absent = copy.absent().collect(Collectors.toCollection(HashSet::new));
+        if (!absent.isEmpty() && source.subjects().isEmpty()) {
+            absent.clear();
+        }
+        copy.delete(absent.stream().filter(missed::contains));
+        absent.removeAll(missed);
+        absent.forEach(version -> due.add(version.getSubject()));
+        missed = absent;
+    }
+
+    /** Compares every version in the subjects of these topics, and each other subject that is not known to be here. Follows no removal. */
     void complete(SourceRegistry source, LinkedSubjects local, Set<String> topics) {
-        Set<String> names = subjects(source, local);
+        Predicate<String> promoted = name -> topics.contains(Subjects.topic(name));
+        Set<String> names = subjects(source, local, promoted);
         Set<String> unchanged = unchanged(source, local);
         names.stream().limit(SUBJECTS_IN_TURN).forEach(unchanged::remove);
-        names.removeIf(name -> unchanged.contains(name) && !topics.contains(Subjects.topic(name)));
-        report(new SubjectCopy(source, registry, local, readers).follow(names, 0));
+        names.removeIf(name -> unchanged.contains(name) && !promoted.test(name));
+        report(new SubjectCopy(source, registry, local, readers).follow(names, 0, promoted));
     }
 
     /** Changes nothing. */
     void check(SourceRegistry source, LinkedSubjects local) {
-        report(new SubjectCopy(source, registry, local, readers).check(subjects(source, local)));
+        report(new SubjectCopy(source, registry, local, readers).check(subjects(source, local, name -> false)));
     }
 
-    /** The source's, and those with a live copy, which it may have removed. */
-    private Set<String> subjects(SourceRegistry source, LinkedSubjects local) {
+    /** The source's, and the {@code unlisted} ones with a live copy, which it may have removed or hidden. */
+    private Set<String> subjects(SourceRegistry source, LinkedSubjects local, Predicate<String> unlisted) {
         Set<String> names = new TreeSet<>(source.subjects());
         inOtherContexts = names.stream().filter(SubjectRounds::isInOtherContext).toList();
         inOtherContexts.forEach(names::remove);
         long mark = local.mark();
         local.image().schemas().subjects().forEach((name, versions) -> {
             if (mark != 0
-                    && !names.contains(name)
+                    && unlisted.test(name)
                     && local.isFollowed(name)
                     && versions.values().stream().anyMatch(copy -> copy.getLink() == mark && !copy.getDeleted())) {
                 names.add(name);
@@ -99,7 +120,9 @@ final class SubjectRounds {
         // A registry that ignores the offset repeats its page.
         for (int from = 0; listed.size() == from; from += PAGE) {
             for (SchemaVersion version : source.highest(from, PAGE)) {
-                if (listed.add(version.getSubject()) && isCopied(version, local)) {
+                if (listed.add(version.getSubject())
+                        && isCopied(version, local)
+                        && hasNoGap(version.getSubject(), local)) {
                     unchanged.add(version.getSubject());
                 }
             }
@@ -109,7 +132,15 @@ final class SubjectRounds {
 
     private static boolean isCopied(SchemaVersion version, LinkedSubjects local) {
         StoredVersion copy = SourceSubject.copies(local, version.getSubject()).get(version.getVersion());
-        return copy != null && copy.getId() == version.getRegistered().getId();
+        return copy != null
+                && copy.getId() == version.getRegistered().getId()
+                && (!copy.getDeleted() || version.getDeleted() || !local.isFollowed(version.getSubject()));
+    }
+
+    /** The highest version is imported first, and leaves a free number for each lower one that is not here yet. */
+    private static boolean hasNoGap(String subject, LinkedSubjects local) {
+        NavigableMap<Integer, StoredVersion> versions = local.image().schemas().versions(subject);
+        return versions.size() == versions.lastKey();
     }
 
     private static boolean isInOtherContext(String subject) {

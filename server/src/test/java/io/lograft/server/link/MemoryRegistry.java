@@ -25,16 +25,21 @@ import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The controller's registry, without parsing, on either side of a link. Counts the link's requests. */
 final class MemoryRegistry implements SourceRegistry, LocalRegistry {
     private final Set<String> hidden = new HashSet<>();
     private ClusterImage image = ClusterImage.EMPTY;
+    private final Queue<Set<Integer>> staleNumbers = new ArrayDeque<>();
+    private Consumer<RegisterSchemaRequest> beforeRegistration = request -> {};
     private boolean lists = true;
     private int requests;
 
@@ -79,6 +84,23 @@ final class MemoryRegistry implements SourceRegistry, LocalRegistry {
         hidden.add(subject);
     }
 
+    /** Queues a response to a request for a subject's numbers. */
+    void listOnce(Integer... numbers) {
+        staleNumbers.add(Set.of(numbers));
+    }
+
+    void failToRegister(String text, ErrorCode code) {
+        beforeRegistration = request -> {
+            if (request.getSchema().getText().equals(text)) {
+                throw new LograftException(code, "not now");
+            }
+        };
+    }
+
+    void recover() {
+        beforeRegistration = request -> {};
+    }
+
     void add(String subject, String text) {
         register(RegisterSchemaRequest.newBuilder()
                 .setSubject(subject)
@@ -113,6 +135,7 @@ final class MemoryRegistry implements SourceRegistry, LocalRegistry {
     @Override
     public void register(RegisterSchemaRequest request) {
         requests++;
+        beforeRegistration.accept(request);
         UUID fingerprint = UUID.nameUUIDFromBytes(request.getSchema().getText().getBytes(StandardCharsets.UTF_8));
         SchemaRegistration registration = SchemaRegistration.newBuilder()
                 .setRequest(request)
@@ -159,6 +182,9 @@ final class MemoryRegistry implements SourceRegistry, LocalRegistry {
         requests++;
         if (hidden.contains(subject)) {
             throw new LograftException(ErrorCode.NOT_ALLOWED, "the subject is hidden");
+        }
+        if (!staleNumbers.isEmpty()) {
+            return staleNumbers.remove();
         }
         return Subjects.newestFirst(image.schemas(), subject, withDeleted)
                 .map(StoredVersion::getVersion)

@@ -106,20 +106,127 @@ final class SubjectRoundsTest {
         source.remove("shared", 2, true);
         source.remove("gone", 0, true);
         round();
+        round();
         assertEquals(
                 List.of("gone 1 c deleted", "own 1 a", "shared 1 a", "shared 2 b deleted", "shared 3 own"), copy.all());
     }
 
     @Test
     void aSourceThatIsRestoredRevivesItsCopies() {
+        source.add("other", "b");
         source.add("shared", "a");
         round();
         source.remove("shared", 0, true);
         round();
-        assertEquals(List.of("shared 1 a deleted"), copy.all());
+        round();
+        assertEquals(List.of("other 1 b", "shared 1 a deleted"), copy.all());
         source.add("shared", "a");
         round();
-        assertEquals(List.of("shared 1 a"), copy.all());
+        assertEquals(List.of("other 1 b", "shared 1 a"), copy.all());
+    }
+
+    @Test
+    void aRevivalDoesNotWaitForItsSubjectsTurn() {
+        fill(0, 120, 1);
+        source.add("z", "a");
+        round();
+        source.remove("z", 0, true);
+        IntStream.range(0, 3).forEach(nothing -> round());
+        assertTrue(copy.all().contains("z 1 a deleted"));
+        source.add("z", "a");
+        round();
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void softDeletedSubjectsAddNothingToAnIdleRound() {
+        fill(0, 200, 1);
+        IntStream.range(0, 200).forEach(subject -> source.remove("t" + subject + "-value", 0, false));
+        round();
+        assertTrue(requestsOf(this::round) < 5 * SubjectRounds.SUBJECTS_IN_TURN);
+    }
+
+    @Test
+    void aLaggingNodeDeletesNothing() {
+        fill(0, 1, 2);
+        round();
+        for (Runnable comparison : List.<Runnable>of(this::round, this::round, () -> promote("t0"))) {
+            source.listOnce(1);
+            source.listOnce(1);
+            comparison.run();
+            assertEquals(source.all(), copy.all());
+            round();
+        }
+    }
+
+    @Test
+    void oneStaleListOfLiveVersionsIsNoSoftDeletion() {
+        fill(0, 1, 2);
+        round();
+        source.listOnce(1, 2);
+        source.listOnce(1);
+        round();
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void anEmptyRegistryDeletesNothing() {
+        fill(0, 200, 1);
+        round();
+        MemoryRegistry empty = new MemoryRegistry(10);
+        IntStream.range(0, 10).forEach(nothing -> rounds.next(empty, new LinkedSubjects(copy.image(), "old")));
+        rounds.complete(empty, new LinkedSubjects(copy.image(), "old"), Set.of("t0"));
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void aPromotionNeedsTheVersionsBelowACopiedOne() {
+        fill(0, 60, 1);
+        List.of("a", "b").forEach(text -> source.add("z", text));
+        copy.failToRegister("a", ErrorCode.LINK_REFUSED);
+        assertThrows(LograftException.class, this::round);
+        assertThrows(LograftException.class, () -> promote("t0"));
+        copy.recover();
+        promote("t0");
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void aPromotionFinishesARecreatedSubjectWhoseCopyWasCutShort() {
+        fill(0, 60, 1);
+        source.add("z", "old");
+        round();
+        source.remove("z", 0, true);
+        List.of("a", "b").forEach(text -> source.add("z", text));
+        copy.failToRegister("a", ErrorCode.NOT_READY);
+        assertThrows(LograftException.class, this::round);
+        copy.recover();
+        promote("t0");
+        assertEquals(
+                List.of("z 1 old deleted", "z 2 a", "z 3 b"),
+                copy.all().stream().skip(60).toList());
+    }
+
+    @Test
+    void aPromotionComparesEveryVersionOfItsTopics() {
+        List.of("a", "b", "c").forEach(text -> source.add("s-value", text));
+        round();
+        source.remove("s-value", 0, true);
+        List.of("a", "other", "c").forEach(text -> source.add("s-value", text));
+        promote("s");
+        assertEquals(List.of("s-value 1 a", "s-value 2 b deleted", "s-value 3 c", "s-value 4 other"), copy.all());
+    }
+
+    @Test
+    void aHiddenSubjectRefusesOnlyThePromotionOfItsTopic() {
+        fill(0, 2, 1);
+        round();
+        source.hide("t1-value");
+        promote("t0");
+        assertEquals(
+                ErrorCode.NOT_ALLOWED,
+                assertThrows(LograftException.class, () -> promote("t1")).code());
+        assertEquals(source.all(), copy.all());
     }
 
     @Test
@@ -176,6 +283,7 @@ final class SubjectRoundsTest {
         copy.upgrade(10);
         round();
         source.remove("t0-value", 20, true);
+        round();
         round();
         assertEquals("t0-value 20 0.19 deleted", copy.all().get(19));
     }

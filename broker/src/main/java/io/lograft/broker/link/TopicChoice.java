@@ -40,9 +40,10 @@ record TopicChoice(String pattern, Predicate<String> matches, int level) {
         if (!topic.startsWith("__")) {
             return Optional.empty();
         }
-        if (pattern.isEmpty()) {
+        if (!pattern.contains("__")) {
             // A provider's own topics, such as a canary, are written for ever, and would refuse every promotion.
-            return Optional.of("its name begins with __; to copy it, match it with --topics");
+            return Optional.of(
+                    "its name begins with __; to copy it, match it with a --topics pattern that contains __");
         }
         return Optional.of("a name that begins with __ needs feature level " + FeatureLevel.LINK_DELETIONS
                         + "; once all nodes are upgraded, run: lograft feature upgrade")

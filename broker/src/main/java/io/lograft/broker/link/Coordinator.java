@@ -11,6 +11,7 @@ import io.lograft.proto.internal.v1.SourceAcls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,11 @@ final class Coordinator {
     private final SchemaCopy.Rounds schemas;
     private List<String> problems = List.of();
     private List<String> schemaProblems = List.of();
+
+    /** The groups' partitions in which the source had no offset in the last round, and in this one. A deletion needs both. */
+    private Set<Map.Entry<String, TopicPartition>> lackedBefore = Set.of();
+
+    private Set<Map.Entry<String, TopicPartition>> lacked = Set.of();
     private boolean closed;
 
     Coordinator(LocalCluster cluster, LinkFetcher link) {
@@ -62,6 +68,8 @@ final class Coordinator {
     }
 
     private void round() {
+        lackedBefore = lacked;
+        lacked = new HashSet<>();
         Set<String> found = new LinkedHashSet<>();
         Consumer<String> report = problem -> {
             if (found.size() < PROBLEMS_MAX) {
@@ -127,8 +135,14 @@ final class Coordinator {
                                     return offsets.write(group, committed, progress, false)
                                             .thenCompose(written -> offsets.requireSettings(group));
                                 })
-                        .thenCompose(nothing -> new DeletedOffsets(cluster, link, progress, topics, false, hidden -> {})
+                        .thenCompose(nothing -> new DeletedOffsets(
+                                        cluster, link, progress, topics, false, this::lacksAgain, hidden -> {})
                                 .follow(present)));
+    }
+
+    private boolean lacksAgain(String group, TopicPartition partition) {
+        lacked.add(Map.entry(group, partition));
+        return lackedBefore.contains(Map.entry(group, partition));
     }
 
     static CompletableFuture<Void> followAcls(LocalCluster cluster, LinkFetcher link) {

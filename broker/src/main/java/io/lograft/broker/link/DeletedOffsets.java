@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -28,10 +29,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the copies of group offsets that a source no longer has. A source's lists are incomplete while it fails, which is when the copies are
- * needed. So a deletion needs the word of the group's coordinator, about a topic that the source still shows.
+ * needed. So a deletion needs the word of the group's coordinator, about a topic that this same broker still shows.
  *
  * @param topics the mirror topics to look at
  * @param last whether a promotion asks
+ * @param agreed takes each group and partition that the source lacks, and says whether to delete the copy now
  * @param undecided takes the groups that the link may not describe
  */
 record DeletedOffsets(
@@ -40,6 +42,7 @@ record DeletedOffsets(
         Progress progress,
         Set<String> topics,
         boolean last,
+        BiPredicate<String, TopicPartition> agreed,
         Consumer<String> undecided) {
     private static final int GROUPS_AT_ONCE = 32;
 
@@ -117,13 +120,14 @@ record DeletedOffsets(
             }
             Source.Group theirs =
                     new Source.Group(group.getGroup(), group.getQueue() ? "share" : "consumer", coordinator.get());
-            return source.committed(theirs, names)
-                    .thenAccept(present -> missing.keySet().removeAll(present.keySet()))
-                    .thenCompose(nothing -> source.describe(names))
+            return source.withoutOffset(theirs, missing.keySet())
+                    .thenAccept(lacking -> missing.keySet().retainAll(lacking))
+                    .thenCompose(nothing -> source.describeAt(theirs.coordinator(), names))
                     .thenCompose(found -> {
                         missing.keySet()
                                 .removeIf(
-                                        partition -> !isOriginal(found.topics().get(partition.topic())));
+                                        partition -> !isOriginal(found.topics().get(partition.topic()))
+                                                || !agreed.test(group.getGroup(), partition));
                         return new OffsetSender(cluster)
                                 .write(
                                         group.getGroup(),

@@ -258,7 +258,7 @@ final class Promotion {
     /** A group's coordinator may be moving, or its topic be new. */
     private CompletableFuture<Void> storeOffsets(Snapshot snapshot, Progress progress) {
         GroupOffsets groups = new GroupOffsets(cluster, link.source());
-        return new DeletedOffsets(cluster, link, progress, names, true, warnings::add)
+        return new DeletedOffsets(cluster, link, progress, names, true, (group, partition) -> true, warnings::add)
                 .follow(snapshot.offsets())
                 .thenCompose(nothing -> Steps.each(
                         snapshot.offsets().entrySet(),

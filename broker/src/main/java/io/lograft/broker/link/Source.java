@@ -82,6 +82,9 @@ public interface Source extends AutoCloseable {
     /** These topics, as far as they exist; all for null. Requests for settings, ACLs and accounts go to the broker that responded. */
     CompletableFuture<Cluster> describe(@Nullable Collection<String> topics);
 
+    /** These topics, as far as this broker knows them. */
+    CompletableFuture<Cluster> describeAt(Address broker, Collection<String> topics);
+
     /** Reads uncommitted records up to the high watermark, from partitions with one leader. The results are in the same order. */
     CompletableFuture<List<Fetched>> fetch(List<Read> reads, int bytesMax, int waitMs);
 
@@ -101,6 +104,9 @@ public interface Source extends AutoCloseable {
 
     /** At least those of these topics. For a queue, its start offsets. */
     CompletableFuture<Map<TopicPartition, Committed>> committed(Group group, Set<String> topics);
+
+    /** Those of these partitions for which the group's coordinator says that it has no offset. Fails if it refuses one. */
+    CompletableFuture<Set<TopicPartition>> withoutOffset(Group group, Set<TopicPartition> partitions);
 
     /** The topics that are assigned to the group's members. */
     CompletableFuture<Set<String>> assigned(Group group);

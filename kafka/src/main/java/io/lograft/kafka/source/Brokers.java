@@ -55,7 +55,7 @@ final class Brokers {
         return result;
     }
 
-    private CompletableFuture<MetadataResponseData> describe(Address broker, MetadataRequestData request) {
+    CompletableFuture<MetadataResponseData> describe(Address broker, MetadataRequestData request) {
         return ask(broker, request, 9, 12, MetadataResponseData.class).thenApply(response -> {
             if (!clusterId.isEmpty() && !clusterId.equals(response.clusterId())) {
                 throw new LograftException(

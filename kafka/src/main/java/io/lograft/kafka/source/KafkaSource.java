@@ -66,7 +66,16 @@ public final class KafkaSource implements Source {
 
     @Override
     public CompletableFuture<Cluster> describe(@Nullable Collection<String> topics) {
-        MetadataRequestData request = new MetadataRequestData()
+        return brokers.describe(metadata(topics)).thenApply(this::cluster);
+    }
+
+    @Override
+    public CompletableFuture<Cluster> describeAt(Address broker, Collection<String> topics) {
+        return brokers.describe(broker, metadata(topics)).thenApply(this::cluster);
+    }
+
+    private static MetadataRequestData metadata(@Nullable Collection<String> topics) {
+        return new MetadataRequestData()
                 .setAllowAutoTopicCreation(false)
                 .setIncludeTopicAuthorizedOperations(true)
                 .setTopics(
@@ -75,19 +84,19 @@ public final class KafkaSource implements Source {
                                 : topics.stream()
                                         .map(name -> new MetadataRequestData.MetadataRequestTopic().setName(name))
                                         .toList());
-        return brokers.describe(request).thenApply(response -> {
-            Map<Integer, Address> addresses = new TreeMap<>();
-            response.brokers()
-                    .forEach(broker -> addresses.put(broker.nodeId(), new Address(broker.host(), broker.port())));
-            brokers.learn(List.copyOf(addresses.values()));
-            Map<String, Topic> found = new TreeMap<>();
-            response.topics().stream()
-                    .filter(topic -> topic.errorCode() == Errors.NONE.code()
-                            && !topic.partitions().isEmpty())
-                    .forEach(topic -> found.put(topic.name(), topic(topic, addresses)));
-            return new Cluster(
-                    Objects.requireNonNullElse(response.clusterId(), ""), List.copyOf(addresses.values()), found);
-        });
+    }
+
+    private Cluster cluster(MetadataResponseData response) {
+        Map<Integer, Address> addresses = new TreeMap<>();
+        response.brokers().forEach(broker -> addresses.put(broker.nodeId(), new Address(broker.host(), broker.port())));
+        brokers.learn(List.copyOf(addresses.values()));
+        Map<String, Topic> found = new TreeMap<>();
+        response.topics().stream()
+                .filter(topic -> topic.errorCode() == Errors.NONE.code()
+                        && !topic.partitions().isEmpty())
+                .forEach(topic -> found.put(topic.name(), topic(topic, addresses)));
+        return new Cluster(
+                Objects.requireNonNullElse(response.clusterId(), ""), List.copyOf(addresses.values()), found);
     }
 
     private static Topic topic(MetadataResponseData.MetadataResponseTopic topic, Map<Integer, Address> addresses) {
@@ -193,6 +202,16 @@ public final class KafkaSource implements Source {
     @Override
     public CompletableFuture<Map<TopicPartition, Committed>> committed(Group group, Set<String> topics) {
         return group.isQueue() ? queues.startOffsets(group, topics) : groups.committed(group);
+    }
+
+    @Override
+    public CompletableFuture<Set<TopicPartition>> withoutOffset(Group group, Set<TopicPartition> partitions) {
+        Map<String, List<Integer>> byTopic = partitions.stream()
+                .collect(Collectors.groupingBy(
+                        TopicPartition::topic,
+                        TreeMap::new,
+                        Collectors.mapping(TopicPartition::partition, Collectors.toList())));
+        return group.isQueue() ? queues.withoutOffset(group, byTopic) : groups.withoutOffset(group, byTopic);
     }
 
     @Override

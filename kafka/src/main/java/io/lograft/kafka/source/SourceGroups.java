@@ -62,28 +62,55 @@ record SourceGroups(Brokers brokers) {
                 });
     }
 
-    /** Empty for a group that is gone. */
-    CompletableFuture<Map<TopicPartition, Source.Committed>> committed(Source.Group group) {
-        OffsetFetchRequestData request =
-                new OffsetFetchRequestData().setGroupId(group.name()).setTopics(null);
-        return brokers.ask(group.coordinator(), request, 5, 7, OffsetFetchResponseData.class)
+    /** A response about all topics omits those that the link may not describe, so this request names them. */
+    CompletableFuture<Set<TopicPartition>> withoutOffset(Source.Group group, Map<String, List<Integer>> partitions) {
+        OffsetFetchRequestData request = new OffsetFetchRequestData();
+        partitions.forEach((topic, indexes) -> request.topics()
+                .add(new OffsetFetchRequestData.OffsetFetchRequestTopic()
+                        .setName(topic)
+                        .setPartitionIndexes(indexes)));
+        return fetch(group, request).thenApply(response -> {
+            Set<TopicPartition> lacking = new TreeSet<>();
+            for (var topic : response.topics()) {
+                for (var partition : topic.partitions()) {
+                    TopicPartition name = new TopicPartition(topic.name(), partition.partitionIndex());
+                    Brokers.check(
+                            partition.errorCode(), "the offset of group " + Values.shown(group.name()) + " in " + name);
+                    if (partition.committedOffset() == -1) {
+                        lacking.add(name);
+                    }
+                }
+            }
+            return lacking;
+        });
+    }
+
+    private CompletableFuture<OffsetFetchResponseData> fetch(Source.Group group, OffsetFetchRequestData request) {
+        return brokers.ask(group.coordinator(), request.setGroupId(group.name()), 5, 7, OffsetFetchResponseData.class)
                 .thenApply(response -> {
                     if (response.errorCode() != Errors.GROUP_ID_NOT_FOUND.code()) {
                         Brokers.check(response.errorCode(), "the offsets of group " + Values.shown(group.name()));
                     }
-                    Map<TopicPartition, Source.Committed> offsets = new TreeMap<>();
-                    response.topics()
-                            .forEach(topic -> topic.partitions().forEach(partition -> {
-                                if (partition.errorCode() == Errors.NONE.code() && partition.committedOffset() >= 0) {
-                                    offsets.put(
-                                            new TopicPartition(topic.name(), partition.partitionIndex()),
-                                            new Source.Committed(
-                                                    partition.committedOffset(),
-                                                    Objects.requireNonNullElse(partition.metadata(), "")));
-                                }
-                            }));
-                    return offsets;
+                    return response;
                 });
+    }
+
+    /** Empty for a group that is gone. */
+    CompletableFuture<Map<TopicPartition, Source.Committed>> committed(Source.Group group) {
+        return fetch(group, new OffsetFetchRequestData().setTopics(null)).thenApply(response -> {
+            Map<TopicPartition, Source.Committed> offsets = new TreeMap<>();
+            response.topics()
+                    .forEach(topic -> topic.partitions().forEach(partition -> {
+                        if (partition.errorCode() == Errors.NONE.code() && partition.committedOffset() >= 0) {
+                            offsets.put(
+                                    new TopicPartition(topic.name(), partition.partitionIndex()),
+                                    new Source.Committed(
+                                            partition.committedOffset(),
+                                            Objects.requireNonNullElse(partition.metadata(), "")));
+                        }
+                    }));
+            return offsets;
+        });
     }
 
     /** A group that is not a classic one appears as dead to DescribeGroups. */

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -58,15 +61,40 @@ record SourceQueues(Brokers brokers, Source source) {
                         Source.Bound.LAST_STABLE));
     }
 
-    private CompletableFuture<Map<TopicPartition, Position>> positions(Source.Group group, Set<String> topics) {
-        var request = new DescribeShareGroupOffsetsRequestData()
-                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
-                        .setGroupId(group.name())
-                        .setTopics(null)));
+    CompletableFuture<Set<TopicPartition>> withoutOffset(Source.Group group, Map<String, List<Integer>> partitions) {
+        var wanted = new DescribeShareGroupOffsetsRequestGroup();
+        partitions.forEach((topic, indexes) -> wanted.topics()
+                .add(new DescribeShareGroupOffsetsRequestTopic()
+                        .setTopicName(topic)
+                        .setPartitions(indexes)));
+        return describe(group, wanted).thenApply(described -> {
+            Set<TopicPartition> lacking = new TreeSet<>();
+            for (var topic : described.topics()) {
+                for (var partition : topic.partitions()) {
+                    check(partition.errorCode(), "offsets", group);
+                    if (partition.errorCode() == Errors.NONE.code() && partition.startOffset() == -1) {
+                        lacking.add(new TopicPartition(topic.topicName(), partition.partitionIndex()));
+                    }
+                }
+            }
+            return lacking;
+        });
+    }
+
+    private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(
+            Source.Group group, DescribeShareGroupOffsetsRequestGroup wanted) {
+        var request = new DescribeShareGroupOffsetsRequestData().setGroups(List.of(wanted.setGroupId(group.name())));
         return brokers.ask(group.coordinator(), request, 0, 1, DescribeShareGroupOffsetsResponseData.class)
                 .thenApply(response -> {
                     var described = response.groups().get(0);
                     check(described.errorCode(), "offsets", group);
+                    return described;
+                });
+    }
+
+    private CompletableFuture<Map<TopicPartition, Position>> positions(Source.Group group, Set<String> topics) {
+        return describe(group, new DescribeShareGroupOffsetsRequestGroup().setTopics(null))
+                .thenApply(described -> {
                     Map<TopicPartition, Position> offsets = new TreeMap<>();
                     described.topics().stream()
                             .filter(topic -> topics.contains(topic.topicName()))

@@ -60,6 +60,24 @@ class LinkScopeTest {
     }
 
     @Test
+    void aWildcardLeavesOutATopicThatBeginsWithTwoUnderscores() {
+        create(source, HEARTBEATS);
+        List<String> leftOut = List.of("topic '" + HEARTBEATS + "' is left out");
+        assertEquals(leftOut, heads(link(".*")));
+        assertEquals(leftOut, heads(promote().getWarningsList()));
+        assertNull(copy.cluster().newestImage().topic(HEARTBEATS));
+    }
+
+    @Test
+    void oneRoundDeletesNoOffset() {
+        copyGroups("again");
+        deleteGroup("again");
+        scheduler.runFor(1_990);
+        assertEquals(1, copy.committed("again"));
+        copy.await("Progress", () -> copy.committed("again") == -1);
+    }
+
+    @Test
     void createAndPromoteNameWhatTheyLeaveOut() {
         create(source, HEARTBEATS);
         create(source, "taken");

@@ -11,6 +11,7 @@ import io.lograft.schema.pattern.EcmaPattern;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,10 @@ class PatternTest {
         ^\\uD83D\\uDC32\\u{1F432}$          ~ 🐲🐲    ~ 🐲
         ^\\p{Letter}\\P{Script=Greek}$      ~ éa      ~ éα
         ^[^][\\w-.]{,}]$                    ~ a-{,}]  ~ a+{,}]
+        ^\\[[^]]*\\]$                       ~ [abc]   ~ [a]c]
+        ^[]a]$                              ~ ]       ~ b
+        ^[^]\\]$                            ~ a]      ~ a
+        ^(a)\\101\\1\\400$                  ~ aAaĀ    ~ aaa 0
         ^(?i:ab)c$                          ~ ABc     ~ ABC
         (?i)^[^b]c$                         ~ AC      ~ BC
         \\A[[:alpha:]]\\pN\\x{41}\\Q.\\E\\z ~ a1A.    ~ a1Ax
@@ -74,6 +79,23 @@ class PatternTest {
         assertFails("too many steps", () -> finds("^(a+)+\\1$", "a".repeat(100) + "!"));
         assertFails("too many steps", () -> finds("^(?:(a)|b)*\\1$", "ab".repeat(100_000)));
         assertFails("too many steps", () -> finds("(?:.|b){50000}c", "a".repeat(50_000)));
+    }
+
+    @Test
+    void aLongPatternGetsStepsForItsLengthUpToALimitForTheRecord() {
+        EcmaPattern words = new EcmaPattern(
+                IntStream.range(1000, 1400).mapToObj(i -> "w" + i).collect(Collectors.joining("|")));
+        String clean = "a".repeat(1024);
+        Steps steps = Steps.forRecord(clean.length(), Steps.UNINTERRUPTED);
+        assertFalse(words.find(clean, steps));
+        assertFails("too many steps", () -> IntStream.range(0, 200).forEach(i -> words.find(clean, steps)));
+    }
+
+    @Test
+    void aBackreferenceWorksInALongText() {
+        String quoted = "^([\"'])(?:(?!\\1).)*\\1$";
+        assertTrue(finds(quoted, "'" + "a".repeat(100_000) + "'"));
+        assertFalse(finds(quoted, "'" + "a".repeat(100_000) + "''"));
     }
 
     /** For this syntax the JDK agrees with ECMA-262. An empty backreference makes the other matcher run. */

@@ -1,5 +1,7 @@
 package io.lograft.schema.model;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Bounds the work on one record, or on one comparison. A small schema and a small record can otherwise take exponential time.
  * Used by one thread.
@@ -17,12 +19,17 @@ public final class Steps {
 
     private static final int SMALL_PER_CHECKPOINT = 64 * SMALL_PER_STEP;
 
+    /** The small steps that all allowances of one record may add. */
+    private static final long ALLOWANCES = 200_000_000;
+
     private final String tooMany;
     private final Runnable checkpoint;
     private long left;
+    private long allowances;
     private long nextCheckpoint;
 
-    private Steps(long steps, String tooMany, Runnable checkpoint) {
+    private Steps(long steps, long allowances, String tooMany, Runnable checkpoint) {
+        this.allowances = allowances;
         this.tooMany = tooMany;
         this.checkpoint = checkpoint;
         this.left = steps * SMALL_PER_STEP;
@@ -33,6 +40,7 @@ public final class Steps {
     public static Steps forRecord(int recordBytes, Runnable checkpoint) {
         return new Steps(
                 FREE + (long) PER_BYTE * recordBytes,
+                ALLOWANCES,
                 "checking the record takes too many steps for its size; simplify the schema",
                 checkpoint);
     }
@@ -40,6 +48,7 @@ public final class Steps {
     public static Steps forComparison(Runnable checkpoint) {
         return new Steps(
                 COMPARISON,
+                0,
                 "the schemas have too many combinations to compare; simplify them, or use the level NONE",
                 checkpoint);
     }
@@ -61,6 +70,21 @@ public final class Steps {
             nextCheckpoint = left - SMALL_PER_CHECKPOINT;
             checkpoint.run();
         }
+    }
+
+    /** Runs work that first takes from an allowance of small steps, which no other work can use. */
+    public boolean withAllowance(long small, BooleanSupplier work) {
+        long before = left;
+        grant(Math.min(small, allowances));
+        boolean result = work.getAsBoolean();
+        grant(Math.min(0, before - left));
+        return result;
+    }
+
+    private void grant(long small) {
+        allowances -= small;
+        left += small;
+        nextCheckpoint += small;
     }
 
     public RecordMismatch exhausted() {

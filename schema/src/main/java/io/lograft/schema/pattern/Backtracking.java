@@ -1,24 +1,54 @@
 package io.lograft.schema.pattern;
 
 import io.lograft.schema.model.Steps;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** Matches a pattern with backreferences against one text, as ECMA-262 defines it. {@code rest} matches what follows a term. */
+/**
+ * Matches a pattern with backreferences against one text, as ECMA-262 defines it. {@code rest} matches what follows a term, and
+ * runs only from the stack of open attempts, so the thread's stack grows with the pattern's nesting alone.
+ */
 final class Backtracking {
     private static final int UNSET = -1;
 
     /** Each open attempt keeps a copy of the captures. */
     static final int GROUPS_MAX = 200;
 
+    private static final int BYTES_PER_TERM = 80;
+    private static final int HELD_BYTES_MAX = 32 << 20;
+
     private final PatternParser.Parsed pattern;
     private final int[] text;
     private final Steps steps;
+    private final Deque<Attempt> open = new ArrayDeque<>();
 
     /** The start and the end of each group. Replaced on each change, so that a failed attempt can restore it. */
     private int[] captures;
+
+    /** An estimate of the memory that the open attempts keep. */
+    private long heldBytes;
+
+    private final class Attempt {
+        final int[] savedCaptures = captures;
+        final long savedBytes = heldBytes;
+        final IntConsumer rest;
+        final int at;
+
+        Attempt(IntConsumer rest, int at) {
+            this.rest = rest;
+            this.at = at;
+        }
+
+        void run() {
+            captures = savedCaptures;
+            heldBytes = savedBytes;
+            rest.accept(at);
+        }
+    }
 
     private Backtracking(PatternParser.Parsed pattern, int[] text, Steps steps) {
         this.pattern = pattern;
@@ -31,54 +61,71 @@ final class Backtracking {
 
     static boolean finds(PatternParser.Parsed pattern, int[] text, Steps steps) {
         Backtracking search = new Backtracking(pattern, text, steps);
-        try {
-            return IntStream.rangeClosed(0, text.length)
-                    .anyMatch(start -> search.matches(pattern.term(), start, 1, end -> true));
-        } catch (StackOverflowError tooLong) {
-            throw steps.exhausted();
+        return IntStream.rangeClosed(0, text.length).anyMatch(start -> search.matches(pattern.term(), start, 1));
+    }
+
+    /** {@code direction} is 1, or -1 within a lookbehind. Only a match changes the captures. */
+    private boolean matches(Term term, int at, int direction) {
+        boolean[] found = {false};
+        int outer = open.size();
+        // If all else fails, this restores the state.
+        attempt(end -> {}, at);
+        match(term, at, direction, end -> found[0] = true);
+        while (open.size() > outer) {
+            Attempt next = open.pop();
+            if (!found[0]) {
+                next.run();
+            }
+        }
+        return found[0];
+    }
+
+    /** The attempt that is added last runs first. */
+    private void attempt(IntConsumer rest, int at) {
+        steps.takeSmall(1);
+        open.push(new Attempt(rest, at));
+    }
+
+    private void match(Term term, int at, int direction, IntConsumer rest) {
+        steps.takeSmall(2);
+        hold(BYTES_PER_TERM);
+        if (term instanceof Term.Sequence sequence) {
+            sequence(sequence.terms(), 0, at, direction, rest);
+        } else if (term instanceof Term.Choice choice) {
+            choice(choice.branches(), 0, at, direction, rest);
+        } else if (term instanceof Term.Repeat repeat) {
+            if (repeat.body() instanceof Term.Chars set) {
+                run(set, repeat, at, direction, rest);
+            } else {
+                repeat(repeat, 0, at, direction, rest);
+            }
+        } else if (term instanceof Term.Group group) {
+            match(group.body(), at, direction, end -> {
+                copyCaptures();
+                captures[2 * group.number()] = Math.min(at, end);
+                captures[2 * group.number() + 1] = Math.max(at, end);
+                attempt(rest, end);
+            });
+        } else {
+            int end = end(term, at, direction);
+            if (end != UNSET) {
+                attempt(rest, end);
+            }
         }
     }
 
-    /** {@code direction} is 1, or -1 within a lookbehind. */
-    private boolean matches(Term term, int at, int direction, IntPredicate rest) {
-        steps.takeSmall(2);
+    /** Of a term that matches in at most one way; {@code UNSET} if it does not. */
+    private int end(Term term, int at, int direction) {
         if (term instanceof Term.Chars set) {
-            return isMember(set, at, direction) && rest.test(at + direction);
-        }
-        if (term instanceof Term.Sequence sequence) {
-            return sequence(sequence.terms(), 0, at, direction, rest);
-        }
-        if (term instanceof Term.Choice choice) {
-            for (Term branch : choice.branches()) {
-                if (matches(branch, at, direction, rest)) {
-                    return true;
-                }
-            }
-            return false;
-        }
-        if (term instanceof Term.Repeat repeat) {
-            return repeat.body() instanceof Term.Chars set
-                    ? run(set, repeat, at, direction, rest)
-                    : repeat(repeat, 0, at, direction, rest);
-        }
-        if (term instanceof Term.Group group) {
-            return matches(group.body(), at, direction, end -> {
-                int[] changed = copy();
-                changed[2 * group.number()] = Math.min(at, end);
-                changed[2 * group.number() + 1] = Math.max(at, end);
-                return with(changed, end, rest);
-            });
+            return isMember(set, at, direction) ? at + direction : UNSET;
         }
         if (term instanceof Term.Look look) {
-            int[] before = captures;
-            boolean found = matches(look.body(), at, look.behind() ? -1 : 1, end -> true);
-            int[] after = captures;
-            captures = before;
-            return found != look.negated() && with(after, at, rest);
+            return matches(look.body(), at, look.behind() ? -1 : 1) != look.negated() ? at : UNSET;
         }
-        return term instanceof Term.Backreference reference
-                ? repeats(reference, at, direction, rest)
-                : ((Term.Anchor) term).holds(text, at) && rest.test(at);
+        if (term instanceof Term.Backreference reference) {
+            return endOfCopy(reference, at, direction);
+        }
+        return ((Term.Anchor) term).holds(text, at) ? at : UNSET;
     }
 
     private boolean isMember(Term.Chars set, int at, int direction) {
@@ -87,53 +134,69 @@ final class Backtracking {
         return index >= 0 && index < text.length && set.members().test(text[index]);
     }
 
-    private boolean sequence(List<Term> terms, int done, int at, int direction, IntPredicate rest) {
-        return done == terms.size()
-                ? rest.test(at)
-                : matches(
-                        terms.get(direction > 0 ? done : terms.size() - 1 - done),
-                        at,
-                        direction,
-                        end -> sequence(terms, done + 1, end, direction, rest));
+    private void sequence(List<Term> terms, int done, int at, int direction, IntConsumer rest) {
+        if (done == terms.size()) {
+            attempt(rest, at);
+        } else {
+            match(
+                    terms.get(direction > 0 ? done : terms.size() - 1 - done),
+                    at,
+                    direction,
+                    end -> sequence(terms, done + 1, end, direction, rest));
+        }
     }
 
-    /** Needs no stack for each repetition. */
-    private boolean run(Term.Chars set, Term.Repeat repeat, int at, int direction, IntPredicate rest) {
+    private void choice(List<Term> branches, int index, int at, int direction, IntConsumer rest) {
+        if (index + 1 < branches.size()) {
+            attempt(start -> choice(branches, index + 1, start, direction, rest), at);
+        }
+        match(branches.get(index), at, direction, rest);
+    }
+
+    /** Keeps one open attempt for all repetitions. */
+    private void run(Term.Chars set, Term.Repeat repeat, int at, int direction, IntConsumer rest) {
+        int wanted = repeat.greedy() ? repeat.max() : repeat.min();
         int count = 0;
-        while (true) {
-            if (!repeat.greedy() && count >= repeat.min() && rest.test(at + direction * count)) {
-                return true;
-            }
-            if (count == repeat.max() || !isMember(set, at + direction * count, direction)) {
-                break;
-            }
+        while (count < wanted && isMember(set, at + direction * count, direction)) {
             count++;
         }
-        for (; repeat.greedy() && count >= repeat.min(); count--) {
-            if (rest.test(at + direction * count)) {
-                return true;
-            }
+        if (count >= repeat.min()) {
+            runOf(count, set, repeat, at, direction, rest);
         }
-        return false;
     }
 
-    private boolean repeat(Term.Repeat repeat, int done, int at, int direction, IntPredicate rest) {
+    private void runOf(int count, Term.Chars set, Term.Repeat repeat, int at, int direction, IntConsumer rest) {
+        int end = at + direction * count;
+        if (repeat.greedy() ? count > repeat.min() : count < repeat.max() && isMember(set, end, direction)) {
+            attempt(next -> runOf(next, set, repeat, at, direction, rest), repeat.greedy() ? count - 1 : count + 1);
+        }
+        attempt(rest, end);
+    }
+
+    private void repeat(Term.Repeat repeat, int done, int at, int direction, IntConsumer rest) {
         boolean enough = done >= repeat.min();
-        if (enough && !repeat.greedy() && rest.test(at)) {
-            return true;
+        if (enough && repeat.greedy()) {
+            attempt(rest, at);
         }
         if (done < repeat.max()) {
-            int[] cleared = copy();
-            Arrays.fill(cleared, 2 * repeat.firstGroup(), 2 * repeat.endGroup(), UNSET);
-            IntPredicate again = end -> !(enough && end == at) && repeat(repeat, done + 1, end, direction, rest);
-            if (with(cleared, at, start -> matches(repeat.body(), start, direction, again))) {
-                return true;
-            }
+            attempt(
+                    start -> {
+                        copyCaptures();
+                        Arrays.fill(captures, 2 * repeat.firstGroup(), 2 * repeat.endGroup(), UNSET);
+                        match(repeat.body(), start, direction, end -> {
+                            if (!enough || end != start) {
+                                repeat(repeat, done + 1, end, direction, rest);
+                            }
+                        });
+                    },
+                    at);
         }
-        return enough && repeat.greedy() && rest.test(at);
+        if (enough && !repeat.greedy()) {
+            attempt(rest, at);
+        }
     }
 
-    private boolean repeats(Term.Backreference reference, int at, int direction, IntPredicate rest) {
+    private int endOfCopy(Term.Backreference reference, int at, int direction) {
         int start = 0;
         int length = 0;
         for (int group : pattern.groups().getOrDefault(reference.group(), List.of())) {
@@ -145,31 +208,29 @@ final class Backtracking {
         }
         int from = direction > 0 ? at : at - length;
         if (from < 0 || from + length > text.length) {
-            return false;
+            return UNSET;
         }
         for (int i = 0; i < length; i++) {
             steps.takeSmall(1);
             int wanted = text[start + i];
             int found = text[from + i];
             if (wanted != found && !(reference.ignoresCase() && CharSets.folded(wanted) == CharSets.folded(found))) {
-                return false;
+                return UNSET;
             }
         }
-        return rest.test(at + direction * length);
+        return at + direction * length;
     }
 
-    private int[] copy() {
+    private void copyCaptures() {
         steps.takeSmall(captures.length);
-        return captures.clone();
+        hold(Integer.BYTES * captures.length);
+        captures = captures.clone();
     }
 
-    private boolean with(int[] changed, int at, IntPredicate rest) {
-        int[] before = captures;
-        captures = changed;
-        if (rest.test(at)) {
-            return true;
+    private void hold(int bytes) {
+        heldBytes += bytes;
+        if (heldBytes > HELD_BYTES_MAX) {
+            throw steps.exhausted();
         }
-        captures = before;
-        return false;
     }
 }

@@ -7,9 +7,11 @@ import io.lograft.schema.pattern.Term.Chars;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,10 +31,16 @@ final class PatternParser {
             Pattern.compile("u([dD][89abAB]\\p{XDigit}{2})\\\\u([dD][c-fC-F]\\p{XDigit}{2})");
     private static final Pattern HEX =
             Pattern.compile("[ux]\\{0*(\\p{XDigit}{1,6})}|u(\\p{XDigit}{4})|x(\\p{XDigit}{2})");
-    private static final Pattern OCTAL = Pattern.compile("[0-3][0-7]{0,2}|[4-7][0-7]?");
+    private static final Pattern OCTAL = Pattern.compile("[0-7]{1,3}");
+    private static final Pattern LONG_OCTAL = Pattern.compile("[1-7][0-7]\\d*+");
+    private static final Pattern LITERAL_BRACKET = Pattern.compile("(?s)(?=](?:[^\\[\\]\\\\]|\\\\.)*+])");
     private static final Pattern CONTROL = Pattern.compile("c([A-Za-z])");
 
     private final String source;
+
+    /** The numbers after a backslash that name no group, and so are character codes. */
+    private final Set<String> octals;
+
     private final Matcher token;
     private final Map<String, List<Integer>> groups = new HashMap<>();
     private final List<String> referenced = new ArrayList<>();
@@ -43,14 +51,22 @@ final class PatternParser {
     /** @param groups the groups of each number and name; empty if nothing refers to one */
     record Parsed(Term term, Map<String, List<Integer>> groups, int groupCount) {}
 
-    private PatternParser(String source) {
+    private PatternParser(String source, Set<String> octals) {
         this.source = source;
+        this.octals = octals;
         this.token = COUNTS.matcher(source);
     }
 
     static Parsed parse(String source) {
-        PatternParser parser = new PatternParser(source);
+        PatternParser parser = new PatternParser(source, Set.of());
         Term term = parser.choice(0);
+        Set<String> octals = new HashSet<>(parser.referenced);
+        octals.removeAll(parser.groups.keySet());
+        octals.removeIf(group -> !LONG_OCTAL.matcher(group).matches());
+        if (!octals.isEmpty()) {
+            parser = new PatternParser(source, octals);
+            term = parser.choice(0);
+        }
         if (parser.at < source.length()) {
             throw parser.invalid("a parenthesis closes no group");
         }
@@ -166,8 +182,11 @@ final class PatternParser {
     private Term escape() {
         if (takes(REFERENCE)) {
             String group = token.group(1) != null ? token.group(1) : "<" + token.group(2) + ">";
-            referenced.add(group);
-            return new Term.Backreference(group, flags.contains("i"));
+            if (!octals.contains(group)) {
+                referenced.add(group);
+                return new Term.Backreference(group, flags.contains("i"));
+            }
+            at = token.start();
         }
         if (takes("\\Q")) {
             return quoted();
@@ -196,6 +215,10 @@ final class PatternParser {
     private Chars characterClass() {
         boolean negated = takes("^");
         List<Chars> sets = new ArrayList<>();
+        // For ECMA-262 a leading bracket ends the class, but then a second one would be a mistake.
+        if (takes(LITERAL_BRACKET)) {
+            sets.add(range());
+        }
         while (!takes("]")) {
             sets.add(namedSet().orElseGet(this::range));
         }

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All that a schema references, also indirectly. A name means what the schema that has the reference says. In the former reading
- * all schemas share their names, and of two references with one name the nearer counts.
+ * All that a schema references, also indirectly. Of two references with one name and one subject, the first counts: the
+ * schema's own, and then the others depth first. In the former reading that also holds if their subjects differ.
  */
 final class References {
     private static final int PARTS_MAX = 500;
@@ -81,19 +81,28 @@ final class References {
         return inOrder;
     }
 
+    /** All parts by their names, each after those that it references. */
+    Map<String, Source> byName() {
+        return shared;
+    }
+
+    /** Whether one name stands for two subjects. */
+    boolean reusesName() {
+        return shared.size() < inOrder.size();
+    }
+
     private Map<String, Source> scope() {
         return reading == Reading.FORMER ? shared : new LinkedHashMap<>();
     }
 
     private Object key(SchemaReference reference) {
-        return reading == Reading.FORMER ? reference.getName() : reference;
+        return reading == Reading.FORMER ? reference.getName() : List.of(reference.getName(), reference.getSubject());
     }
 
     private void visit(Schema schema, Map<String, Source> scope) {
         for (SchemaReference reference : schema.getReferencesList()) {
             SchemaVersion version = find(reference);
-            Object key =
-                    key(reference.toBuilder().setVersion(version.getVersion()).build());
+            Object key = key(reference);
             Source source = visited.get(key);
             if (source == null) {
                 Map<String, Source> inner = scope();
@@ -101,8 +110,9 @@ final class References {
                 visited.put(key, source);
                 visit(version.getRegistered().getSchema(), inner);
                 inOrder.add(source);
-                scope.put(reference.getName(), source);
-            } else if (reading == Reading.CURRENT) {
+                shared.put(reference.getName(), source);
+            }
+            if (reading == Reading.CURRENT) {
                 scope.put(reference.getName(), source);
             }
         }

@@ -127,4 +127,13 @@ class ProtoGrammarTest {
                 .normalized()
                 .contains("\342\202\254"));
     }
+
+    @Test
+    void aVeryLongPackageIsReadButRefusedInANewSchema() {
+        String options = "option (confluent.file_meta).tags = 'a';\n".repeat(5_000);
+        assertFails(
+                "more than 511 characters",
+                TestSchemas.proto("package a" + ".a".repeat(3_000) + ";" + options)::checkNew);
+        TestSchemas.proto("package " + "a".repeat(511) + ";").checkNew();
+    }
 }

@@ -80,4 +80,37 @@ class ReferencesTest {
         assertFails("different versions", order::checkNew);
         assertEquals("{'b':{'id':{'v':'x'}}}", roundTrip(order, "{'b':{'id':{'v':'x'}}}"));
     }
+
+    @Test
+    void ofTwoVersionsOfAProtobufFileTheDirectReferenceCountsEverywhere() {
+        proto("common", "message C { int32 x = 1; }");
+        proto("a", "import 'common.proto'; message A { C c = 1; }", "common.proto=common");
+        proto("common", "message C { int32 x = 1; int32 y = 2; }");
+        Resolved order = proto(
+                "order",
+                "import 'a.proto'; import 'common.proto'; message Order { A a = 1; }",
+                "a.proto=a",
+                "common.proto=common=2");
+        order.checkNew();
+        assertEquals("{'a':{'c':{'x':1,'y':1}}}", roundTrip(order, "{'a':{'c':{'x':1,'y':1}}}"));
+    }
+
+    @Test
+    void ofTwoVersionsOfAJsonSchemaTheDirectReferenceCountsEverywhere() {
+        json("common", "{'type':'integer'}");
+        json("a", "{'properties':{'c':{'$ref':'common'}}}", "common=common");
+        json("common", "{'type':'number'}");
+        Resolved order = json("order", "{'$ref':'a'}", "a=a", "common=common=2");
+        order.checkNew();
+        assertEquals("{'c':1.5}", roundTrip(order, "{'c':1.5}"));
+    }
+
+    @Test
+    void aVersionMayReferenceAnEarlierOneUnderItsOwnName() {
+        proto("common", "message C { int32 x = 1; }");
+        proto("common", "message C { int32 y = 2; }", "common.proto=common");
+        Resolved order = proto("order", "import 'common.proto'; message Order { C c = 1; }", "common.proto=common=2");
+        order.checkNew();
+        assertEquals("{'c':{'y':1}}", roundTrip(order, "{'c':{'y':1}}"));
+    }
 }

@@ -15,12 +15,15 @@ final class TestRegistry implements SchemaSource {
     private final List<SchemaVersion> versions = new ArrayList<>();
     private int reads;
 
-    /** Each reference is NAME=SUBJECT, and means version 1. */
+    /** Each reference is NAME=SUBJECT, and means version 1, or NAME=SUBJECT=VERSION. */
     static Schema schema(SchemaType type, String text, String... references) {
         Schema.Builder schema = Schema.newBuilder().setType(type).setText(TestSchemas.quoted(text));
         for (String reference : references) {
             String[] parts = reference.split("=", -1);
-            schema.addReferencesBuilder().setName(parts[0]).setSubject(parts[1]).setVersion(1);
+            schema.addReferencesBuilder()
+                    .setName(parts[0])
+                    .setSubject(parts[1])
+                    .setVersion(parts.length > 2 ? Integer.parseInt(parts[2]) : 1);
         }
         return schema.build();
     }
@@ -39,6 +42,10 @@ final class TestRegistry implements SchemaSource {
         return resolved;
     }
 
+    void softDelete(int id) {
+        versions.set(id - 1, versions.get(id - 1).toBuilder().setDeleted(true).build());
+    }
+
     int reads() {
         return reads;
     }
@@ -46,8 +53,8 @@ final class TestRegistry implements SchemaSource {
     @Override
     public SchemaVersion version(String subject, int number) {
         return versions.stream()
-                .filter(version ->
-                        version.getSubject().equals(subject) && (number < 0 || version.getVersion() == number))
+                .filter(version -> version.getSubject().equals(subject)
+                        && (number < 0 ? !version.getDeleted() : version.getVersion() == number))
                 .reduce((older, newer) -> newer)
                 .orElseThrow(() -> new LograftException(ErrorCode.UNKNOWN_SCHEMA_VERSION, "no such version"));
     }

@@ -120,9 +120,13 @@ final class Imports {
         return file.equals(GOOGLE.get(file.getName()));
     }
 
+    boolean has(String name) {
+        return files.containsKey(name);
+    }
+
     /** Google's files are never replaced, because they import each other. */
     void add(String name, Supplier<FileDescriptor> parser) {
-        if (!files.containsKey(name)) {
+        if (!has(name)) {
             files.put(name, parser.get());
         }
     }

@@ -13,7 +13,9 @@ import io.lograft.schema.model.Limits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -32,6 +34,9 @@ final class ProtoOptions {
     private final @Nullable ExtensionRegistry extensions;
     private final TextFormat.Parser parser;
     private final String packageName;
+
+    /** By name and scope. */
+    private final Map<List<String>, String> fullNames = new HashMap<>();
 
     private ProtoOptions(@Nullable ExtensionRegistry extensions, TypeRegistry types, String packageName) {
         this.extensions = extensions;
@@ -132,6 +137,12 @@ final class ProtoOptions {
 
     /** The full name of an extension, which is sought from the innermost scope outward. */
     String extension(String name, String scope) {
+        return knowsExtensions()
+                ? fullNames.computeIfAbsent(List.of(name, scope), key -> search(name, scope))
+                : search(name, scope);
+    }
+
+    private String search(String name, String scope) {
         for (String outer = scope;
                 extensions != null && !outer.isEmpty();
                 outer = outer.substring(0, Math.max(0, outer.lastIndexOf('.')))) {

@@ -2,6 +2,8 @@ package io.lograft.schema.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.lograft.base.text.Values;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** A Protobuf file. */
 public final class ProtobufSchema implements ParsedSchema {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
+
+    private static final int PACKAGE_CHARS_MAX = 511;
 
     private final String text;
     private final FileDescriptor file;
@@ -40,9 +45,9 @@ public final class ProtobufSchema implements ParsedSchema {
         this.file = ProtoFiles.parse("", text, imports);
     }
 
-    /** Each file imports what its own references name. */
+    /** Each file imports what its own references name. In {@code parsed}, a file is empty until its references are parsed. */
     private static Imports imports(
-            Source source, Reading reading, Map<Map.Entry<String, Source>, FileDescriptor> parsed) {
+            Source source, Reading reading, Map<Map.Entry<String, Source>, Optional<FileDescriptor>> parsed) {
         Imports imports = new Imports(reading);
         if (reading == Reading.FORMER) {
             source.references()
@@ -51,16 +56,15 @@ public final class ProtobufSchema implements ParsedSchema {
             return imports;
         }
         for (Map.Entry<String, Source> reference : source.nearestFirst()) {
-            imports.add(reference.getKey(), () -> {
-                FileDescriptor file = parsed.get(reference);
-                if (file == null) {
-                    Imports own = imports(reference.getValue(), reading, parsed);
-                    file = ProtoFiles.parse(
-                            reference.getKey(), asText(reference.getValue().text(), own), own);
-                    parsed.put(reference, file);
-                }
-                return file;
-            });
+            String name = reference.getKey();
+            if (!imports.has(name) && parsed.putIfAbsent(reference, Optional.empty()) == null) {
+                Imports own = imports(reference.getValue(), reading, parsed);
+                parsed.put(
+                        reference,
+                        Optional.of(ProtoFiles.parse(
+                                name, asText(reference.getValue().text(), own), own)));
+            }
+            parsed.getOrDefault(reference, Optional.empty()).ifPresent(file -> imports.add(name, () -> file));
         }
         return imports;
     }
@@ -101,6 +105,32 @@ public final class ProtobufSchema implements ParsedSchema {
 
     public FileDescriptor descriptor() {
         return file;
+    }
+
+    /** The numbers of its fields, extensions and enum values. */
+    public List<Integer> numbers() {
+        List<Descriptor> messages = messages(file.getMessageTypes()).toList();
+        return Stream.concat(
+                        Stream.concat(
+                                        file.getExtensions().stream(),
+                                        messages.stream()
+                                                .flatMap(message -> Stream.concat(
+                                                        message.getFields().stream(),
+                                                        message.getExtensions().stream())))
+                                .map(FieldDescriptor::getNumber),
+                        Stream.concat(
+                                        file.getEnumTypes().stream(),
+                                        messages.stream().flatMap(message -> message.getEnumTypes().stream()))
+                                .flatMap(type -> type.getValues().stream())
+                                .map(EnumValueDescriptor::getNumber))
+                .toList();
+    }
+
+    @Override
+    public void checkNew() {
+        if (file.getPackage().length() > PACKAGE_CHARS_MAX) {
+            throw Limits.invalid("the package's name has more than " + PACKAGE_CHARS_MAX + " characters; shorten it");
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lograft.client.SchemaAdmin;
 import io.lograft.proto.v1.GetSchemaRequest;
 import io.lograft.proto.v1.GetSchemaVersionRequest;
 import io.lograft.proto.v1.LookupSchemaRequest;
+import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaVersion;
@@ -16,7 +17,19 @@ import java.util.concurrent.CompletionException;
 record ClusterRegistry(SchemaAdmin admin) implements SchemaRegistry {
     @Override
     public int register(String subject, Schema schema) {
-        return await(admin.register(subject, schema)).getRegistered().getId();
+        return register(subject, schema, 0);
+    }
+
+    @Override
+    public int register(String subject, Schema schema, int version) {
+        return await(admin.register(RegisterSchemaRequest.newBuilder()
+                        .setSubject(subject)
+                        .setSchema(schema)
+                        .setVersion(version)
+                        .build()))
+                .getVersion()
+                .getRegistered()
+                .getId();
     }
 
     @Override
@@ -48,6 +61,17 @@ record ClusterRegistry(SchemaAdmin admin) implements SchemaRegistry {
                         .setIncludeDeleted(version > 0)
                         .build()))
                 .getVersion();
+    }
+
+    @Override
+    public int highestVersion(String subject) {
+        return OtherRegistry.ifPresent(() -> await(admin.getVersion(GetSchemaVersionRequest.newBuilder()
+                        .setSubject(subject)
+                        .setVersion(-1)
+                        .setIncludeDeleted(true)
+                        .build())))
+                .map(response -> response.getVersion().getVersion())
+                .orElse(0);
     }
 
     private static <T> T await(CompletableFuture<T> call) {

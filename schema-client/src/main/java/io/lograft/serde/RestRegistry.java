@@ -21,6 +21,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -103,6 +104,15 @@ public final class RestRegistry implements SchemaRegistry {
     @Override
     public SchemaVersion version(String subject, int version) {
         return version(get(path(subject) + "/versions/" + (version > 0 ? version + "?deleted=true" : "latest")));
+    }
+
+    @Override
+    public int highestVersion(String subject) {
+        return OtherRegistry.ifPresent(() -> OtherRegistry.all(this, path(subject) + "/versions?deleted=true")).stream()
+                .flatMap(Set::stream)
+                .mapToInt(Integer::parseInt)
+                .max()
+                .orElse(0);
     }
 
     /** A version as the REST API describes it. */

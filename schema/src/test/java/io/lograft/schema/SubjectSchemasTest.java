@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.proto.v1.Schema;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.DataType.Field;
@@ -35,7 +37,11 @@ class SubjectSchemasTest {
 
     /** Registers the next version, which must read all earlier ones, and returns its numbers. */
     private String evolve(String... columns) {
-        Resolved schema = registry.add("t", next(table(columns)));
+        return add(next(table(columns)));
+    }
+
+    private String add(Schema next) {
+        Resolved schema = registry.add("t", next);
         versions.forEach(old -> assertEquals(List.of(), schema.problemsReading(old)));
         versions.add(schema);
         return numbers(((ProtobufSchema) schema.parsed())
@@ -86,5 +92,40 @@ class SubjectSchemasTest {
         registry.add("t", PlainJson.schema(SCHEMA_TYPE_PROTOBUF, table("id", "discount")));
         registry.add("t", PlainJson.schema(SCHEMA_TYPE_PROTOBUF, table("id")));
         assertEquals("id1 tax3", evolve("id", "tax"));
+    }
+
+    @Test
+    void theNumbersOfSoftDeletedVersionsAreNotReused() {
+        evolve("id");
+        evolve("id", "discount");
+        registry.softDelete(2);
+        assertEquals("id1 tax3", evolve("id", "tax"));
+    }
+
+    @Test
+    void ofTwoWritersThatTakeOneNumberAtOnceTheLaterTakesAnother() {
+        evolve("id");
+        List<String> attempts = new ArrayList<>();
+        SubjectSchemas.register(SCHEMA_TYPE_PROTOBUF, table("id", "b"), "t", registry, (schema, version) -> {
+            if (attempts.isEmpty()) {
+                attempts.add(evolve("id", "a"));
+            }
+            if (version != 0 && version != versions.size() + 1) {
+                throw new LograftException(ErrorCode.INVALID_REQUEST, "not the next version");
+            }
+            attempts.add(add(schema));
+            return versions.size();
+        });
+        assertEquals(List.of("id1 a2", "id1 b3"), attempts);
+    }
+
+    @Test
+    void aKnownShapeAsksForNoVersionAndARefusalIsNotRepeated() {
+        evolve("id");
+        TestSchemas.assertFails(
+                "refused as 0",
+                () -> SubjectSchemas.register(SCHEMA_TYPE_PROTOBUF, table("id"), "t", registry, (schema, version) -> {
+                    throw new LograftException(ErrorCode.INVALID_REQUEST, "refused as " + version);
+                }));
     }
 }

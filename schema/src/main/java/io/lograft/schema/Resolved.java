@@ -72,6 +72,19 @@ public final class Resolved {
         }
     }
 
+    /** Whether release 0.2.0 parses the schema, and finds the same declarations and references in it. */
+    public static boolean isReadAsBefore(Schema schema, VersionSource source) {
+        Resolved current = of(schema, source);
+        References closure =
+                new References(schema, source, current.obsolete == null ? Reading.CURRENT : Reading.FORMER);
+        return !closure.reusesName()
+                && former(schema, source)
+                        .filter(former -> former.fingerprint().equals(current.fingerprint()))
+                        .isPresent()
+                && (typeOf(schema) != SchemaType.SCHEMA_TYPE_JSON
+                        || JsonSchema.resolvesAsBefore(closure.root(), closure.byName()));
+    }
+
     private static Resolved of(Schema schema, VersionSource source, Reading reading, @Nullable String obsolete) {
         int bytes = schema.getSerializedSize();
         if (bytes > Limits.SCHEMA_BYTES_MAX) {

@@ -10,6 +10,8 @@ import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.Resolved;
 import io.lograft.schema.VersionSource;
+import io.lograft.schema.protobuf.ProtobufSchema;
+import java.util.List;
 import java.util.Optional;
 
 /** Keeps the IDs that release 0.2.0 gave, which read some texts otherwise, and keeps a rollback to it possible. */
@@ -23,7 +25,7 @@ record Identity(SchemaImage image, VersionSource source) {
                     ByteString fingerprint = former.fingerprint();
                     return fingerprint.equals(current)
                                     || image.withFingerprint(fingerprint)
-                                            .anyMatch(stored -> isFrom(stored, former, current))
+                                            .anyMatch(stored -> isFrom(stored, former, schema, current))
                             ? Optional.of(fingerprint)
                             : Optional.empty();
                 })
@@ -37,19 +39,32 @@ record Identity(SchemaImage image, VersionSource source) {
     }
 
     /** The fingerprint may also be that of another text, which really says what the former reading made of this one. */
-    private boolean isFrom(StoredSchema stored, Resolved former, ByteString current) {
-        return !stored.hasSchema()
-                || stored.getSchema().getText().equals(former.toStore(true).getText())
+    private boolean isFrom(StoredSchema stored, Resolved former, Resolved schema, ByteString current) {
+        boolean sameNumbers = numbers(former).equals(numbers(schema));
+        if (!stored.hasSchema()) {
+            return sameNumbers;
+        }
+        return (sameNumbers
+                        && stored.getSchema()
+                                .getText()
+                                .equals(former.toStore(true).getText()))
                 || Resolved.of(stored.getSchema(), source).fingerprint().equals(current);
     }
 
-    /** Throws if a node that the cluster's level still allows could not read the stored form. */
+    private static List<Integer> numbers(Resolved schema) {
+        return schema.parsed() instanceof ProtobufSchema file ? file.numbers() : List.of();
+    }
+
+    /** Throws if a node that the cluster's level still allows would not read the stored form alike, unless that is stored already. */
     void requireReadable(Schema stored, Resolved schema, FeatureLevel level) {
         if (level.number() < FeatureLevel.SCHEMA_GRAMMARS
-                && former(stored, schema).isEmpty()) {
+                && !Resolved.isReadAsBefore(stored, source)
+                && image.withFingerprint(fingerprint(stored, schema))
+                        .noneMatch(known -> known.getSchema().equals(stored))) {
             throw new LograftException(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "release 0.2.0 cannot read this schema, so it needs feature level " + FeatureLevel.SCHEMA_GRAMMARS
+                    "release 0.2.0 cannot read this schema or reads it differently, so it needs feature level "
+                            + FeatureLevel.SCHEMA_GRAMMARS
                             + ", and the cluster is at " + level.number()
                             + "; once all nodes are upgraded, run: lograft feature upgrade");
         }

@@ -3,6 +3,7 @@ package io.lograft.schema.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SpecificationVersion;
+import io.lograft.base.LograftException;
 import io.lograft.schema.model.Source;
 import io.lograft.schema.pattern.EcmaPattern;
 import java.util.ArrayList;
@@ -49,7 +50,10 @@ final class Bundle {
     }
 
     Bundle(Source source) {
-        Documents documents = new Documents();
+        this(source, new Documents());
+    }
+
+    private Bundle(Source source, Documents documents) {
         Document first = documents.of(source);
         root = first.root();
         drafts.put(root, first.draft(root));
@@ -71,6 +75,19 @@ final class Bundle {
         heapBytes = documents.all.stream()
                 .mapToLong(document -> heapBytes(document.root(), ""))
                 .sum();
+    }
+
+    static boolean resolvesAsBefore(Source source, Map<String, Source> referenced) {
+        Documents documents = new Documents();
+        Bundle bundle = new Bundle(source, documents);
+        FormerResolver former = new FormerResolver(bundle.root);
+        try {
+            referenced.forEach(
+                    (name, other) -> former.add(name, documents.of(other).root()));
+            return former.agreesWith(bundle.targets);
+        } catch (LograftException refused) {
+            return false;
+        }
     }
 
     /** With the validators and the patterns that are built from it when records are checked. */

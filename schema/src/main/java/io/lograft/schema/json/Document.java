@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One registered text while its {@code $ref}s are resolved. They mean the same, whichever schema references the text. */
 final class Document {
-    private static final URI UNNAMED = URI.create("https://schema.invalid/");
+    static final URI UNNAMED = URI.create("https://schema.invalid/");
 
     private final Source source;
     private final Function<Source, Document> others;
@@ -195,7 +195,7 @@ final class Document {
         return new Place(document, document.root);
     }
 
-    private static String decoded(String pointer) {
+    static String decoded(String pointer) {
         try {
             return URLDecoder.decode(pointer.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notEncoded) {
@@ -203,7 +203,7 @@ final class Document {
         }
     }
 
-    private static URI resolve(URI base, String name) {
+    static URI resolve(URI base, String name) {
         try {
             return base.resolve(name);
         } catch (IllegalArgumentException notAUri) {

@@ -15,6 +15,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON Schema. Formats are annotations, and are not checked. */
@@ -29,6 +30,11 @@ public final class JsonSchema implements ParsedSchema, RecordType {
     public JsonSchema(Source source) {
         this.text = JsonText.schema(source.text()).toString();
         this.bundle = new Bundle(source);
+    }
+
+    /** Whether release 0.2.0 finds the same target for each {@code $ref}, and applies the same drafts. */
+    public static boolean resolvesAsBefore(Source source, Map<String, Source> referenced) {
+        return Bundle.resolvesAsBefore(source, referenced);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.lograft.connect.converter;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
-import io.lograft.client.LograftClient;
 import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.Frame;
@@ -15,7 +14,6 @@ import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.DataType.Kind;
 import io.lograft.schema.model.RecordMismatch;
 import io.lograft.schema.model.RecordType;
-import io.lograft.security.ClientSecurity;
 import io.lograft.serde.SchemaRegistry;
 import io.lograft.service.command.CommandConfig;
 import io.lograft.service.schema.ServiceRegistry;
@@ -74,7 +72,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
     private SchemaRegistry registry = ServiceRegistry.of(Map.of());
     private ParsedSchemas parsed = new ParsedSchemas(registry, CACHE_BYTES);
     private boolean key;
-    private Map<String, String> clientSettings = Map.of();
+
     private boolean registers;
     private boolean usesLatest;
     private String strategy = TOPIC_NAME;
@@ -161,7 +159,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
             throw new ConfigException(
                     strategyName, strategy, "use TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy");
         }
-        clientSettings = client;
+
         registry = ServiceRegistry.of(client);
         parsed = new ParsedSchemas(registry, CACHE_BYTES);
         if (!config.getString(ServiceRegistry.URL).isBlank()) {
@@ -230,29 +228,16 @@ public abstract class RegistryConverter implements Converter, Versioned {
             return new Writer(source, id, parsed.byId(id).parsed().recordType(List.of()));
         }
         if (registers) {
-            RegisteredSchema registered = register(subject, source);
+            RegisteredSchema registered = SubjectSchemas.register(
+                    language,
+                    source,
+                    subject,
+                    registry,
+                    (schema, version) -> registry.register(subject, schema, version));
             return new Writer(source, registered.getId(), recordType(registered.getSchema()));
         }
         var made = SubjectSchemas.next(language, source, subject, registry);
         return new Writer(source, registry.lookup(subject, made).getRegistered().getId(), recordType(made));
-    }
-
-    /** Only a direct connection to the cluster's registry can ask for a version's number. */
-    private RegisteredSchema register(String subject, DataType type) {
-        if (!(registry instanceof ServiceRegistry)) {
-            return register(subject, type, registry);
-        }
-        try (LograftClient connection = LograftClient.builder()
-                .bootstrapServers(CommandConfig.addresses(clientSettings.getOrDefault("bootstrap.servers", "")))
-                .security(ClientSecurity.fromProperties(clientSettings))
-                .build()) {
-            return register(subject, type, SchemaRegistry.of(connection.admin()));
-        }
-    }
-
-    private RegisteredSchema register(String subject, DataType type, SchemaRegistry target) {
-        return SubjectSchemas.register(
-                language, type, subject, target, (schema, version) -> target.register(subject, schema, version));
     }
 
     private RecordType recordType(io.lograft.proto.v1.Schema schema) {

@@ -65,6 +65,16 @@ public final class ServiceRegistry implements SchemaRegistry {
     }
 
     @Override
+    public int register(String subject, Schema schema, int version) {
+        return call(registry -> registry.register(subject, schema, version));
+    }
+
+    @Override
+    public int highestVersion(String subject) {
+        return call(registry -> registry.highestVersion(subject));
+    }
+
+    @Override
     public SchemaVersion lookup(String subject, Schema schema) {
         return call(registry -> registry.lookup(subject, schema));
     }

@@ -1,11 +1,11 @@
 package io.lograft.sql.format;
 
-import io.lograft.schema.SubjectSchemas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.proto.v1.Schema;
 import io.lograft.schema.PlainJson;
 import io.lograft.schema.Resolved;
+import io.lograft.schema.SubjectSchemas;
 import io.lograft.schema.model.DataType;
 import io.lograft.schema.model.DataType.Kind;
 import io.lograft.schema.model.JsonText;
@@ -107,12 +107,16 @@ public final class RegistryWriter {
         String name = encoding.schemaName() == null && encoding.format() == Format.AVRO_SR
                 ? AVRO_RECORD
                 : encoding.schemaName();
-        return SubjectSchemas.next( encoding.format().language(), SchemaTypes.struct(
+        return SubjectSchemas.next(
+                encoding.format().language(),
+                SchemaTypes.struct(
                                 columns,
                                 !(encoding.format() == Format.PROTOBUF
                                                 && encoding.layout().ksqlDb())
                                         || encoding.layout().optionalFields())
-                        .with(DataType.Notes.NONE.withName(name)), subject, registry);
+                        .with(DataType.Notes.NONE.withName(name)),
+                subject,
+                registry);
     }
 
     /** Registers a schema that was made, unless that is done. */

@@ -1,10 +1,10 @@
 package io.lograft.sql.format;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.LograftException;
 import io.lograft.proto.v1.Schema;
@@ -83,14 +83,16 @@ final class RegistryFormatsTest {
     }
 
     @Test
-void aNewColumnDoesNotGetTheProtobufNumberOfADroppedOne() throws IOException {
-write(relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "discount INT"), "{'a':1}");
-write(relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "tax INT"), "{'a':1}");
-String latest = registry.version("t-value", -1).getRegistered().getSchema().getText();
-assertTrue(latest.contains("tax = 3"), latest);
-}
+    void aNewColumnDoesNotGetTheProtobufNumberOfADroppedOne() throws IOException {
+        write(relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "discount INT"), "{'a':1}");
+        write(relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "tax INT"), "{'a':1}");
+        String latest =
+                registry.version("t-value", -1).getRegistered().getSchema().getText();
+        assertTrue(latest.contains("tax = 3"), latest);
+    }
 
-@Test void aRegistryFailureStopsTheQueryButAnUnknownIdSkipsTheRecord() throws IOException {
+    @Test
+    void aRegistryFailureStopsTheQueryButAnUnknownIdSkipsTheRecord() throws IOException {
         Relation relation = relation(Encoding.of(Format.KAFKA), Encoding.of(Format.AVRO_SR), "a INT");
         ProducerRecord<byte[], byte[]> record = write(relation, "{'a':1}");
         registry.down = true;

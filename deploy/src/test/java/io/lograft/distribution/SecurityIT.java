@@ -128,7 +128,7 @@ final class SecurityIT {
         assertSays(
                 run("echo first > billing.password; lograft apply -f cluster.yaml", 1),
                 "nothing was changed",
-                "cluster.yaml, line 8:  ",
+                "cluster.yaml, line 8: ",
                 "soon");
 
         Files.writeString(file, example);

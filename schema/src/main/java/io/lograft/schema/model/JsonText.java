@@ -73,6 +73,9 @@ public final class JsonText {
             return tree;
         } catch (JsonProcessingException malformed) {
             throw failure.apply(problem(malformed));
+        } catch (NumberFormatException exponent) {
+            throw failure.apply(
+                    "JSON with a number that is out of range: " + Limits.detail(String.valueOf(exponent.getMessage())));
         }
     }
 

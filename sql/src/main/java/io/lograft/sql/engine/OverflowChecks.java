@@ -4,13 +4,16 @@ import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.function.library.Exact;
 import io.lograft.sql.schema.NumberTypes;
 import io.lograft.sql.schema.Types;
-import io.lograft.sql.syntax.SqlError;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Match;
+import org.apache.calcite.rel.logical.LogicalMatch;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -26,6 +29,7 @@ import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.flink.table.catalog.UnresolvedIdentifier;
 import org.apache.flink.table.planner.calcite.FlinkTypeFactory;
 import org.apache.flink.table.planner.functions.bridging.BridgingSqlFunction;
+import org.apache.flink.table.planner.functions.sql.FlinkSqlOperatorTable;
 import org.apache.flink.table.planner.utils.ShortcutUtils;
 import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -47,7 +51,34 @@ final class OverflowChecks extends RexShuttle {
 
     RelNode check(RelNode node) {
         List<RelNode> inputs = node.getInputs().stream().map(this::check).toList();
-        return (inputs.equals(node.getInputs()) ? node : node.copy(node.getTraitSet(), inputs)).accept(this);
+        RelNode copy = inputs.equals(node.getInputs()) ? node : node.copy(node.getTraitSet(), inputs);
+        return copy instanceof Match match ? check(match) : copy.accept(this);
+    }
+
+    /** Calcite does not show a pattern's expressions to a shuttle. */
+    private RelNode check(Match match) {
+        return LogicalMatch.create(
+                cluster,
+                match.getTraitSet(),
+                match.getInput(),
+                match.getRowType(),
+                match.getPattern(),
+                match.isStrictStart(),
+                match.isStrictEnd(),
+                check(match.getPatternDefinitions()),
+                check(match.getMeasures()),
+                match.getAfter(),
+                match.getSubsets(),
+                match.isAllRows(),
+                match.getPartitionKeys(),
+                match.getOrderKeys(),
+                match.getInterval());
+    }
+
+    private Map<String, RexNode> check(Map<String, RexNode> expressions) {
+        Map<String, RexNode> checked = new LinkedHashMap<>();
+        expressions.forEach((name, expression) -> checked.put(name, expression.accept(this)));
+        return checked;
     }
 
     /** Calcite folds the cast of a literal while it builds the tree, before any check could be added. */
@@ -59,12 +90,6 @@ final class OverflowChecks extends RexShuttle {
                 && SqlTypeUtil.isNumeric(literal.getType())
                 && literal.getValue() instanceof Number value) {
             var unused = Exact.requireFitting(type(cast).asSerializableString(), value);
-            // Flink's IN casts its list to the type of the first value, and would find 5 in (5.1).
-            if (value.doubleValue() % 1 != 0) {
-                throw new SqlError(
-                        "Flink would cut " + value
-                                + " to a whole number; write that number, or if it is in a list of IN, CAST the value before IN to DECIMAL or DOUBLE");
-            }
         }
     }
 
@@ -74,11 +99,18 @@ final class OverflowChecks extends RexShuttle {
         String name = call.getOperator().getName();
         if (name.equals("CAST") || name.equals("TRY_CAST")) {
             RexNode value = call.getOperands().get(0);
+            if (SqlTypeUtil.isDatetime(call.getType())) {
+                return withFraction(call, TimestampCasts.corrected(builder, call));
+            }
             return SqlTypeUtil.isNull(value.getType()) || !NumberTypes.narrows(type(value), type(call))
                     ? call
                     : call.clone(
                             call.getType(),
                             List.of(library(name.equals("CAST") ? "REQUIRE_FITTING" : "FITTING", call, value)));
+        }
+        if (call.getOperator() instanceof SqlAggFunction function && isExactSum(function, call.getType())) {
+            RexNode argument = estimated(function, call.getOperands().get(0), false);
+            return checkedSum(function, call, builder.makeCall(estimator(function), argument));
         }
         if (!OPERATORS.contains(name) || !mayOverflow(call)) {
             return call;
@@ -89,6 +121,22 @@ final class OverflowChecks extends RexShuttle {
         }
         return builder.makeCast(
                 call.getType(), library("EXACTLY", call, builder.makeLiteral(name), operands.get(0), operands.get(1)));
+    }
+
+    /** Flink's cast to a time of day drops the fraction, whatever the precision. It still decides on what ours cannot convert. */
+    private RexNode withFraction(RexCall cast, RexNode flinks) {
+        RexNode value = cast.getOperands().get(0);
+        if (cast.getType().getSqlTypeName() != SqlTypeName.TIME
+                || cast.getType().getPrecision() == 0
+                || !(SqlTypeUtil.isCharacter(value.getType())
+                        || value.getType().getSqlTypeName() == SqlTypeName.TIMESTAMP)) {
+            return flinks;
+        }
+        RexNode ours = library("CAST", cast, value);
+        return builder.makeCall(
+                cast.getType(),
+                FlinkSqlOperatorTable.CASE,
+                List.of(builder.makeCall(FlinkSqlOperatorTable.IS_NULL, ours), flinks, ours));
     }
 
     private static boolean mayOverflow(RexCall call) {
@@ -108,11 +156,11 @@ final class OverflowChecks extends RexShuttle {
         if (!isExactSum(sum.getAggOperator(), sum.getType())) {
             return sum;
         }
-        RexNode argument = wider(sum.getOperands().get(0), sum.isDistinct());
+        RexNode argument = estimated(sum.getAggOperator(), sum.getOperands().get(0), sum.isDistinct());
         RexWindow window = sum.getWindow();
         RexNode estimate = builder.makeOver(
                 withNullability(argument.getType(), sum.getType()),
-                sum.getAggOperator(),
+                estimator(sum.getAggOperator()),
                 List.of(argument),
                 window.partitionKeys,
                 window.orderKeys,
@@ -123,16 +171,39 @@ final class OverflowChecks extends RexShuttle {
                 false,
                 sum.isDistinct(),
                 sum.ignoreNulls());
-        return checkedSum(sum, estimate);
+        return checkedSum(sum.getAggOperator(), sum, estimate);
     }
 
+    /** Averages and variances are sums too. */
     static boolean isExactSum(SqlAggFunction function, RelDataType result) {
-        return (function.getKind() == SqlKind.SUM || function.getKind() == SqlKind.SUM0)
+        return (isPlainSum(function) || function.getKind().belongsTo(SqlKind.AVG_AGG_FUNCTIONS))
                 && SqlTypeUtil.isExactNumeric(result);
     }
 
+    static boolean isPlainSum(SqlAggFunction function) {
+        return function.getKind() == SqlKind.SUM || function.getKind() == SqlKind.SUM0;
+    }
+
+    static SqlAggFunction estimator(SqlAggFunction function) {
+        return isPlainSum(function) ? function : FlinkSqlOperatorTable.SUM;
+    }
+
+    /** Flink may turn an average into a sum in its argument's type. */
+    RexNode asBigint(RexNode value) {
+        return builder.makeCast(
+                withNullability(builder.getTypeFactory().createSqlType(SqlTypeName.BIGINT), value.getType()), value);
+    }
+
+    /** The argument of the estimator. The square of the sum of magnitudes bounds every sum within a variance. */
+    RexNode estimated(SqlAggFunction function, RexNode value, boolean distinct) {
+        RexNode wide = wider(value, distinct);
+        return isPlainSum(function) || function.getKind() == SqlKind.AVG
+                ? wide
+                : builder.makeCall(FlinkSqlOperatorTable.ABS, wide);
+    }
+
     /** The argument of a second sum, which cannot overflow. Doubles would not keep large integers distinct. */
-    RexNode wider(RexNode value, boolean distinct) {
+    private RexNode wider(RexNode value, boolean distinct) {
         RelDataType wide = distinct && SqlTypeUtil.isIntType(value.getType())
                 ? builder.getTypeFactory().createSqlType(SqlTypeName.DECIMAL, DecimalType.MAX_PRECISION, 0)
                 : builder.getTypeFactory().createSqlType(SqlTypeName.DOUBLE);
@@ -143,8 +214,11 @@ final class OverflowChecks extends RexShuttle {
         return builder.getTypeFactory().createTypeWithNullability(type, model.isNullable());
     }
 
-    RexNode checkedSum(RexNode sum, RexNode estimate) {
-        return builder.makeCast(sum.getType(), library("CHECKED_SUM", sum, sum, estimate));
+    RexNode checkedSum(SqlAggFunction function, RexNode sum, RexNode estimate) {
+        String check = isPlainSum(function)
+                ? "CHECKED_SUM"
+                : function.getKind() == SqlKind.AVG ? "CHECKED_AVERAGE" : "CHECKED_VARIANCE";
+        return builder.makeCast(sum.getType(), library(check, sum, sum, estimate));
     }
 
     /** A call of a function of {@code Exact}, whose first argument names the type of the result. */

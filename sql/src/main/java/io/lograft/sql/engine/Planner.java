@@ -30,7 +30,6 @@ import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.operations.Operation;
-import org.apache.flink.table.planner.delegation.FlinkSqlParserFactories;
 import org.apache.flink.table.planner.parse.CalciteParser;
 
 /** Builds a Flink table environment for each statement, so that statements share nothing. Thread-safe. */
@@ -54,7 +53,7 @@ public final class Planner {
 
     /** Identifiers ignore case. */
     public static final SqlParser.Config PARSER = SqlParser.config()
-            .withParserFactory(FlinkSqlParserFactories.create(FlinkSqlConformance.DEFAULT))
+            .withParserFactory(ComparingParser::new)
             .withConformance(FlinkSqlConformance.DEFAULT)
             .withLex(Lex.JAVA)
             .withCaseSensitive(false)

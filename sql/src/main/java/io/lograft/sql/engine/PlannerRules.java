@@ -42,7 +42,12 @@ public final class PlannerRules {
         RexExecutor folding = Objects.requireNonNull(planner.getExecutor());
         planner.setExecutor((builder, constants, values) -> {
             constants.forEach(OverflowChecks::requireFittingLiteral);
-            folding.reduce(builder, constants, values);
+            folding.reduce(
+                    builder,
+                    constants.stream()
+                            .map(constant -> TimestampCasts.corrected(builder, constant))
+                            .toList(),
+                    values);
         });
     }
 

@@ -8,8 +8,11 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlAggFunction;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 
 /**
  * Adds an estimate in a wider type to each SUM of integers or decimals, and compares the two. Flink's own sum stays in use, because it
@@ -41,21 +44,27 @@ final class SumChecks {
         List<AggregateCall> extended = new ArrayList<>(calls);
         for (int index : sums) {
             AggregateCall sum = calls.get(index);
-            RexNode argument = checks.wider(arguments.get(sum.getArgList().get(0)), sum.isDistinct());
-            extended.add(AggregateCall.create(
-                    sum.getAggregation(),
-                    sum.isDistinct(),
-                    sum.isApproximate(),
-                    sum.ignoreNulls(),
-                    sum.rexList,
-                    List.of(arguments.size()),
-                    sum.filterArg,
-                    sum.distinctKeys,
-                    sum.collation,
-                    checks.withNullability(argument.getType(), sum.getType()),
-                    null));
+            RexNode argument = checks.estimated(
+                    sum.getAggregation(), arguments.get(sum.getArgList().get(0)), sum.isDistinct());
+            extended.add(like(
+                    sum,
+                    OverflowChecks.estimator(sum.getAggregation()),
+                    arguments.size(),
+                    checks.withNullability(argument.getType(), sum.getType())));
             arguments.add(argument);
             names.add("LOGRAFT_ESTIMATE_" + index);
+            if (!OverflowChecks.isPlainSum(sum.getAggregation()) && SqlTypeUtil.isIntType(sum.getType())) {
+                RexNode wide = checks.asBigint(arguments.get(sum.getArgList().get(0)));
+                extended.set(
+                        index,
+                        like(
+                                sum,
+                                sum.getAggregation(),
+                                arguments.size(),
+                                checks.withNullability(wide.getType(), sum.getType())));
+                arguments.add(wide);
+                names.add("LOGRAFT_WIDE_" + index);
+            }
         }
         Aggregate both = aggregate.copy(
                 aggregate.getTraitSet(),
@@ -69,9 +78,32 @@ final class SumChecks {
         for (int index : sums) {
             int field = aggregate.getGroupCount() + index;
             RexNode estimate = results.remove(aggregate.getGroupCount() + calls.size());
-            results.set(field, checks.checkedSum(results.get(field), estimate));
+            AggregateCall sum = calls.get(index);
+            RexNode checked = checks.checkedSum(sum.getAggregation(), results.get(field), estimate);
+            results.set(
+                    field,
+                    aggregate
+                            .getCluster()
+                            .getRexBuilder()
+                            .ensureType(sum.getType(), checked, false)
+                            .accept(checks));
         }
         return project(both, results, aggregate.getRowType().getFieldNames());
+    }
+
+    private static AggregateCall like(AggregateCall model, SqlAggFunction function, int argument, RelDataType type) {
+        return AggregateCall.create(
+                function,
+                model.isDistinct(),
+                model.isApproximate(),
+                model.ignoreNulls(),
+                model.rexList,
+                List.of(argument),
+                model.filterArg,
+                model.distinctKeys,
+                model.collation,
+                type,
+                null);
     }
 
     private static List<RexNode> fields(RelNode node) {

@@ -231,7 +231,16 @@ final class ExpressionsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"CAST(3000000000 AS INT)", "CAST(i + 3000000000 AS INT)", "SUM(i + 1073741814)", "2147483647 + 1"
+            strings = {
+                "CAST(3000000000 AS INT)",
+                "CAST(i + 3000000000 AS INT)",
+                "SUM(i + 1073741814)",
+                "2147483647 + 1",
+                "AVG(i + 4611686018427387904)",
+                "AVG(CAST(i * 9 AS DECIMAL(38, 36)))",
+                "AVG(i + 4611686018427387904) OVER (ORDER BY ROWOFFSET)",
+                "VAR_POP(i * 50000 * CAST(ROWOFFSET AS INT))",
+                "STDDEV_POP(ROWOFFSET * 10000000000)"
             })
     @Tag("long")
     void noNumberWrapsInFlinksDialect(String expression) {
@@ -239,10 +248,47 @@ final class ExpressionsTest {
     }
 
     @Test
-    void flinksDialectRefusesToFindANumberAmongOthers() {
-        String cause = FlinkErrors.cause(
-                assertThrows(RuntimeException.class, () -> run(open(), "SELECT i IN (10.1, 3) FROM s")));
-        assertTrue(cause.contains("would cut 10.1"), cause);
+    @Tag("long")
+    void noNumberWrapsInAPattern() {
+        String match = "SELECT * FROM (SELECT i, TIMESTAMPADD(SECOND, CAST(ROWOFFSET AS INT), early) AS t FROM s)"
+                + " MATCH_RECOGNIZE (ORDER BY t MEASURES %s AS v PATTERN (X{2}) DEFINE X AS %s > 0)";
+        assertEquals(List.of(List.of("31")), run(open(), match.formatted("SUM(X.i) + AVG(X.i) + 1", "X.i * 2")));
+        assertDoesNotFit(() -> run(open(), match.formatted("SUM(X.i + 1073741814)", "X.i")));
+        assertDoesNotFit(() -> run(open(), match.formatted("X.i", "X.i + 2147483638")));
+    }
+
+    @Test
+    void flinksDialectCutsNoValue() {
+        List<String[]> cases = """
+                i IN (10.1, 3)                                     | false
+                i NOT IN (i + 0.1, i + 4294967296)                 | true
+                i IN (1.5, n, i + 0.0)                             | true
+                i IN (1.5, n)                                      | null
+                (i, 1) IN ((i + 0.5, 1), (i, 2))                   | false
+                (i, 1) NOT IN ((i + 0.0, 1))                       | false
+                i >= ALL (i + 0.5, 3)                              | false
+                CAST(5.9 AS INT)                                   | 5
+                CAST(early AS DATE)                                | "1969-12-31"
+                CAST(early AS TIME(3))                             | "23:59:59.99"
+                CAST(early AS TIME)                                | "23:59:59"
+                CAST(CONCAT('00:00:00.', CAST(i AS STRING)) AS TIME(3)) | "00:00:00.1"
+                TRY_CAST(CONCAT(zip, 'x') AS TIME(3))              | null
+                CAST(TIMESTAMP '1969-12-31 23:59:59' AS DATE)      | "1969-12-31"
+                """.lines().map(line -> line.split(" +\\| ", -1)).toList();
+        String select = cases.stream().map(line -> line[0]).collect(Collectors.joining(", "));
+        assertEquals(
+                cases.stream().map(line -> line[1]).toList(),
+                run(open(), "SELECT " + select + " FROM s").get(0));
+    }
+
+    @Test
+    @Tag("long")
+    void flinksDialectHasTheStatisticsThatFit() {
+        assertEquals(
+                List.of(List.of("2147483647", "25", "10.000000")),
+                run(
+                        open(),
+                        "SELECT AVG(i + 2147483637), VAR_POP(i * ROWOFFSET), AVG(DISTINCT CAST(i AS DECIMAL(5, 1))) FROM s GROUP BY zip"));
     }
 
     @Test

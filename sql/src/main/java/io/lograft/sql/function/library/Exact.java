@@ -10,6 +10,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
@@ -61,6 +62,27 @@ public final class Exact {
             throw overflow("a SUM of about " + estimate, type, "its argument");
         }
         return sum;
+    }
+
+    /** The average, unless its sum has overflowed. Flink adds integers as BIGINT, and decimals with the most digits that it has. */
+    @TakesNull
+    public static @Nullable Object checkedAverage(LogicalType type, @Nullable Object average, @Nullable Object sum) {
+        LogicalType sumType = type instanceof DecimalType ? type : new BigIntType();
+        if (sum instanceof Number about && (average == null || Math.abs(about.doubleValue()) >= limit(sumType) / 2)) {
+            throw overflow("the sum of about " + sum + " within AVG", sumType, "its argument");
+        }
+        return average;
+    }
+
+    /** A variance or standard deviation, unless a square within it may have overflowed. */
+    @TakesNull
+    public static @Nullable Object checkedVariance(
+            LogicalType type, @Nullable Object variance, @Nullable Object magnitudes) {
+        if (magnitudes instanceof Number about && Math.pow(about.doubleValue(), 2) >= limit(type) / 2) {
+            throw new SqlError("the square of " + magnitudes + " within a variance does not fit into "
+                    + Types.shown(type) + "; CAST its argument to DOUBLE");
+        }
+        return variance;
     }
 
     /** The value, or NULL if a cast to the type would change the whole part of one of its numbers. */

@@ -41,7 +41,11 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed, Run
     private static final int PAGE_BYTES = 1 << 20;
 
     private boolean isVisible(StoredVersion version) {
-        return request.allows(RequestKind.GET_SCHEMA, new Resource.Topic(Subjects.topic(version.getSubject())));
+        return isReadable(version.getSubject());
+    }
+
+    private boolean isReadable(String subject) {
+        return request.allows(RequestKind.GET_SCHEMA, new Resource.Topic(Subjects.topic(subject)));
     }
 
     /** Parses a caller's schema. */
@@ -56,7 +60,7 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed, Run
     /** A schema may reference only what the caller can read. */
     private ImageSource readable() {
         return new ImageSource(() -> image, subject -> {
-            if (!request.allows(RequestKind.GET_SCHEMA, new Resource.Topic(Subjects.topic(subject)))) {
+            if (!isReadable(subject)) {
                 throw new LograftException(
                         ErrorCode.NOT_ALLOWED,
                         "the schema references the subject " + Values.shown(subject) + "; grant Describe on the topic "
@@ -199,9 +203,6 @@ record SchemaReads(SchemaImage image, Request request, ParsedSchemas parsed, Run
     }
 
     DescribeSchemaSettingsResponse settings(DescribeSchemaSettingsRequest message) {
-        return DescribeSchemaSettingsResponse.newBuilder()
-                .setOwn(Subjects.own(image, message.getSubject()))
-                .setEffective(Subjects.effective(image, message.getSubject()))
-                .build();
+        return Subjects.describeSettings(image, message, this::isReadable);
     }
 }

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -49,19 +48,14 @@ record ClusterContents(
 
     /** Reads only the sections that the files have, so that the caller needs no rights for the others. */
     static ClusterContents read(Admin admin, ClusterFile wanted) {
-        return read(admin, wanted.sections(), all -> wanted.schemas().stream().map(SchemaEntry::subject));
+        return read(admin, wanted.sections(), wanted.schemas().stream().map(SchemaEntry::subject));
     }
 
-    /** A subject that has only settings is in no list, so those of the topics are tried. */
     static ClusterContents read(Admin admin, Set<Section> sections) {
-        return read(
-                admin,
-                sections,
-                all -> all.stream().flatMap(topic -> Stream.of(topic.name() + "-key", topic.name() + "-value")));
+        return read(admin, sections, Stream.empty());
     }
 
-    private static ClusterContents read(
-            Admin admin, Set<Section> sections, Function<List<TopicDescription>, Stream<String>> subjects) {
+    private static ClusterContents read(Admin admin, Set<Section> sections, Stream<String> subjects) {
         List<TopicDescription> all = sections.contains(Section.topics) || sections.contains(Section.schemas)
                 ? topicsWithLinks(admin)
                 : List.of();
@@ -94,7 +88,7 @@ record ClusterContents(
                 new LinkedHashSet<>(acls.getAclsList()),
                 acls.getEnforced(),
                 quotas,
-                RegistryContents.read(admin.schemas(), sections, subjects.apply(all), all));
+                RegistryContents.read(admin.schemas(), sections, subjects, all));
     }
 
     /** A node of 0.2.0 names no topic's link, so the links are asked too, if the caller may. */

@@ -8,6 +8,7 @@ import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
 import io.lograft.proto.v1.ListSchemaVersionsRequest;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,7 @@ record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings
 
     private static final int CALLS_AT_ONCE = 16;
 
-    /** {@code listed} are further subjects whose settings are wanted. */
+    /** {@code listed} are further subjects whose settings are wanted. A node of 0.2.0 lists none that has only settings. */
     static RegistryContents read(
             SchemaAdmin schemas, Set<Section> sections, Stream<String> listed, List<TopicDescription> topics) {
         try {
@@ -43,7 +44,11 @@ record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings
                             .setWithSchemas(true)
                             .build())
                     .join();
-            List<String> subjects = Stream.of(Stream.of(""), versions.stream().map(SchemaVersion::getSubject), listed)
+            List<String> subjects = Stream.of(
+                            Stream.of(""),
+                            versions.stream().map(SchemaVersion::getSubject),
+                            listed,
+                            withSettings(schemas).stream())
                     .flatMap(names -> names)
                     .distinct()
                     .toList();
@@ -60,6 +65,19 @@ record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings
             }
             throw failure;
         }
+    }
+
+    private static List<String> withSettings(SchemaAdmin schemas) {
+        List<String> all = new ArrayList<>();
+        List<String> page;
+        do {
+            page = schemas.describeSettings(DescribeSchemaSettingsRequest.newBuilder()
+                            .setListAfter(all.isEmpty() ? "" : all.get(all.size() - 1))
+                            .build())
+                    .join()
+                    .getSubjectsList();
+        } while (all.addAll(page));
+        return all;
     }
 
     private static Map<String, SchemaSettings> settings(SchemaAdmin schemas, List<String> subjects) {

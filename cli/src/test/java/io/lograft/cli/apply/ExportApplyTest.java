@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.TopicSettings;
-import io.lograft.metadata.schema.Subjects;
 import io.lograft.proto.v1.DescribeLinksResponse;
 import io.lograft.proto.v1.MirrorTopic;
-import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Resolved;
 import io.lograft.service.command.CommandFailure;
@@ -76,11 +74,7 @@ final class ExportApplyTest {
                         .filter(reference -> !latest.containsKey(reference.subject()))
                         .forEach(reference -> latestAfter.remove(reference.subject()));
                 assertEquals(latest, latestAfter, run);
-                Set<String> after = state(cluster);
-                cluster.image().schemas().settings().forEach((subject, settings) -> after.add(line(subject, settings)));
-                // Nothing finds a subject that has only settings and no topic.
-                after.removeIf(line -> line.startsWith("subject ") && !state.contains(line));
-                assertEquals(state, after, run);
+                assertEquals(state, state(cluster), run);
             }
         }
         assertTrue(reverted >= RUNS / 2, reverted + " of " + RUNS + " exports were accepted");
@@ -151,11 +145,7 @@ final class ExportApplyTest {
         return latest;
     }
 
-    private static String line(String subject, SchemaSettings settings) {
-        return "subject " + subject + " " + settings;
-    }
-
-    /** All but the schemas' versions. A subject that has only settings is exported only if it is a topic's. */
+    /** All but the schemas' versions. */
     private static Set<String> state(MemoryCluster cluster) {
         ClusterImage image = cluster.image();
         Set<String> state = new TreeSet<>();
@@ -166,12 +156,7 @@ final class ExportApplyTest {
         image.security().users().keySet().forEach(user -> state.add("user " + user));
         image.security().acls().stream().forEach(acl -> state.add("acl " + acl));
         image.security().quotas().values().forEach(quota -> state.add("quota " + quota));
-        state.add("registry " + image.schemas().settings().get(""));
-        image.schemas().settings().forEach((subject, settings) -> {
-            if (!image.schemas().versions(subject).isEmpty() || image.topic(Subjects.topic(subject)) != null) {
-                state.add(line(subject, settings));
-            }
-        });
+        image.schemas().settings().forEach((subject, settings) -> state.add("subject " + subject + " " + settings));
         return state;
     }
 }

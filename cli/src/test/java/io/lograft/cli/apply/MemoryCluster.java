@@ -54,7 +54,6 @@ import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.proto.v1.DeleteSchemaVersionsResponse;
 import io.lograft.proto.v1.DescribeLinksResponse;
-import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
 import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.ListAclsResponse;
 import io.lograft.proto.v1.ListQuotasResponse;
@@ -226,9 +225,7 @@ final class MemoryCluster implements Net, EventLoop {
                 request -> commit(AlterSchemaSettings.decide(image, request)));
         serve(
                 Rpc.DESCRIBE_SCHEMA_SETTINGS,
-                request -> DescribeSchemaSettingsResponse.newBuilder()
-                        .setOwn(Subjects.own(image.schemas(), request.getSubject()))
-                        .build());
+                request -> Subjects.describeSettings(image.schemas(), request, subject -> true));
         serve(
                 Rpc.LIST_SCHEMA_VERSIONS,
                 request -> ListSchemaVersionsResponse.newBuilder()

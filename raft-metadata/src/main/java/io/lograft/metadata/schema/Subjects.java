@@ -7,6 +7,8 @@ import io.lograft.base.text.Values;
 import io.lograft.metadata.image.SchemaImage;
 import io.lograft.proto.metadata.v1.StoredSchema;
 import io.lograft.proto.metadata.v1.StoredVersion;
+import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
+import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
 import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaCompatibility;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds versions and settings by subject. */
@@ -29,6 +32,8 @@ public final class Subjects {
             .setMode(SchemaMode.SCHEMA_MODE_READWRITE)
             .setNormalize(false)
             .build();
+
+    private static final int LISTED_MAX = 1_000;
 
     private Subjects() {}
 
@@ -148,5 +153,19 @@ public final class Subjects {
 
     static LograftException refused(String why) {
         return new LograftException(ErrorCode.SCHEMA_CHANGE_REFUSED, why);
+    }
+
+    public static DescribeSchemaSettingsResponse describeSettings(
+            SchemaImage image, DescribeSchemaSettingsRequest request, Predicate<String> visible) {
+        var response = DescribeSchemaSettingsResponse.newBuilder()
+                .setOwn(own(image, request.getSubject()))
+                .setEffective(effective(image, request.getSubject()));
+        if (request.hasListAfter()) {
+            image.settings().tailMap(request.getListAfter(), false).keySet().stream()
+                    .filter(visible)
+                    .limit(LISTED_MAX)
+                    .forEach(response::addSubjects);
+        }
+        return response.build();
     }
 }

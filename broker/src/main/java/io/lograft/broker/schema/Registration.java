@@ -45,6 +45,9 @@ record Registration(SchemaRegistration request, Optional<RegisterSchemaResponse>
         if (created) {
             reads.identity().requireReadable(stored, schema, cluster.level());
         }
+        if (created && !message.getDeleted()) {
+            ValidationSwitch.checkVersion(cluster, subject, schema);
+        }
         if (created && !RegisterSchema.isImport(image, message)) {
             if (image.withFingerprint(request.getFingerprint()).findFirst().isEmpty()) {
                 schema.checkNew();

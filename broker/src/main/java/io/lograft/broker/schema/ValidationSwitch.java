@@ -21,6 +21,7 @@ import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.ParsedSchemas;
+import io.lograft.schema.Resolved;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,17 @@ record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads thr
                 .map(side -> name + "-" + side.name())
                 .filter(subject -> !image.schemas().versions(subject).isEmpty())
                 .toList();
+    }
+
+    /** The reverse order: a version is added, perhaps by an import, while its topic validates contents. */
+    static void checkVersion(ClusterImage image, String subject, Resolved schema) {
+        TopicImage topic = image.topic(Subjects.topic(subject));
+        if (topic != null
+                && Stream.of(SchemaConfigs.KEY, SchemaConfigs.VALUE)
+                        .anyMatch(side -> subject.equals(topic.name() + "-" + side.name())
+                                && side.validation(topic.configs()) == Validation.CONTENT)) {
+            schema.parsed().checkEnforceable();
+        }
     }
 
     private void check(String subject, SchemaImage image, Runnable checkpoint) {

@@ -32,6 +32,8 @@ import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.RegisterSchemaRequest;
+import io.lograft.proto.v1.Schema;
+import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.Frame;
 import io.lograft.schema.avro.AvroSchema;
 import io.lograft.schema.model.RecordMismatch;
@@ -177,6 +179,18 @@ class ValidationTest {
         cluster.admin()
                 .alterConfig(ConfigTarget.topic("legacy"), content, List.of())
                 .join();
+        assertRefused(
+                "a++",
+                cluster.admin()
+                        .schemas()
+                        .register(RegisterSchemaRequest.newBuilder()
+                                .setSubject("legacy-value")
+                                .setImported(true)
+                                .setId(9_001)
+                                .setSchema(Schema.newBuilder()
+                                        .setType(SchemaType.SCHEMA_TYPE_JSON)
+                                        .setText("{\"items\":{\"pattern\":\"a++\"}}"))
+                                .build()));
     }
 
     @Test

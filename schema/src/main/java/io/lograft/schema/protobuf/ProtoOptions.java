@@ -13,6 +13,7 @@ import io.lograft.schema.model.Limits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ final class ProtoOptions {
     /** By name and scope. */
     private final Map<List<String>, String> fullNames = new HashMap<>();
 
+    /** The lengths of the extensions' full names. Building a name for each of a scope's prefixes would take quadratic time. */
+    private final BitSet nameLengths = new BitSet();
+
     private ProtoOptions(@Nullable ExtensionRegistry extensions, TypeRegistry types, String packageName) {
         this.extensions = extensions;
         this.parser = TextFormat.Parser.newBuilder().setTypeRegistry(types).build();
@@ -45,28 +49,34 @@ final class ProtoOptions {
     }
 
     static ProtoOptions of(FileDescriptor file) {
-        return new ProtoOptions(
+        ProtoOptions options = new ProtoOptions(
                 extensions(file),
                 TypeRegistry.newBuilder().add(file.getMessageTypes()).build(),
                 file.getPackage());
+        declared(file)
+                .forEach(extension ->
+                        options.nameLengths.set(extension.getFullName().length()));
+        return options;
     }
 
     static ExtensionRegistry extensions(FileDescriptor file) {
         ExtensionRegistry registry = ExtensionRegistry.newInstance();
-        for (FileDescriptor each : Imports.closure(file)) {
-            Stream.concat(
-                            each.getExtensions().stream(),
-                            ProtobufSchema.messages(each.getMessageTypes())
-                                    .flatMap(message -> message.getExtensions().stream()))
-                    .forEach(extension -> {
-                        if (extension.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-                            registry.add(extension, DynamicMessage.getDefaultInstance(extension.getMessageType()));
-                        } else {
-                            registry.add(extension);
-                        }
-                    });
-        }
+        declared(file).forEach(extension -> {
+            if (extension.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                registry.add(extension, DynamicMessage.getDefaultInstance(extension.getMessageType()));
+            } else {
+                registry.add(extension);
+            }
+        });
         return registry;
+    }
+
+    private static Stream<FieldDescriptor> declared(FileDescriptor file) {
+        return Imports.closure(file).stream()
+                .flatMap(each -> Stream.concat(
+                        each.getExtensions().stream(),
+                        ProtobufSchema.messages(each.getMessageTypes())
+                                .flatMap(message -> message.getExtensions().stream())));
     }
 
     boolean knowsExtensions() {
@@ -143,11 +153,12 @@ final class ProtoOptions {
     }
 
     private String search(String name, String scope) {
-        for (String outer = scope;
-                extensions != null && !outer.isEmpty();
-                outer = outer.substring(0, Math.max(0, outer.lastIndexOf('.')))) {
-            if (extensions.findImmutableExtensionByName(outer + "." + name) != null) {
-                return outer + "." + name;
+        for (int end = scope.length(); extensions != null && end > 0; end = scope.lastIndexOf('.', end - 1)) {
+            if (nameLengths.get(end + 1 + name.length())) {
+                String candidate = scope.substring(0, end) + "." + name;
+                if (extensions.findImmutableExtensionByName(candidate) != null) {
+                    return candidate;
+                }
             }
         }
         return name.replaceFirst("^\\.", "");

@@ -4,11 +4,13 @@ import io.lograft.base.LograftException;
 import io.lograft.client.SchemaAdmin;
 import io.lograft.proto.v1.GetSchemaRequest;
 import io.lograft.proto.v1.GetSchemaVersionRequest;
+import io.lograft.proto.v1.ListSchemaVersionsRequest;
 import io.lograft.proto.v1.LookupSchemaRequest;
 import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaVersion;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -64,14 +66,15 @@ record ClusterRegistry(SchemaAdmin admin) implements SchemaRegistry {
     }
 
     @Override
-    public int highestVersion(String subject) {
-        return OtherRegistry.ifPresent(() -> await(admin.getVersion(GetSchemaVersionRequest.newBuilder()
+    public List<Integer> versionNumbers(String subject) {
+        return OtherRegistry.ifPresent(() -> await(admin.list(ListSchemaVersionsRequest.newBuilder()
                         .setSubject(subject)
-                        .setVersion(-1)
                         .setIncludeDeleted(true)
                         .build())))
-                .map(response -> response.getVersion().getVersion())
-                .orElse(0);
+                .orElse(List.of())
+                .stream()
+                .map(SchemaVersion::getVersion)
+                .toList();
     }
 
     private static <T> T await(CompletableFuture<T> call) {

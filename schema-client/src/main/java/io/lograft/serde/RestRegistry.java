@@ -2,6 +2,7 @@ package io.lograft.serde;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
@@ -81,12 +82,25 @@ public final class RestRegistry implements SchemaRegistry {
 
     @Override
     public int register(String subject, Schema schema) {
-        return call(path(subject) + "/versions", schema).path("id").asInt();
+        return register(subject, schema, 0);
+    }
+
+    @Override
+    public int register(String subject, Schema schema, int version) {
+        ObjectNode body = body(schema);
+        if (version > 0) {
+            body.put("version", version);
+        }
+        return call(path(subject) + "/versions", body).path("id").asInt();
+    }
+
+    private static ObjectNode body(Schema schema) {
+        return SchemaJson.write(schema, JsonText.MAPPER.createObjectNode());
     }
 
     @Override
     public SchemaVersion lookup(String subject, Schema schema) {
-        return version(call(path(subject), schema));
+        return version(call(path(subject), body(schema)));
     }
 
     @Override
@@ -107,12 +121,12 @@ public final class RestRegistry implements SchemaRegistry {
     }
 
     @Override
-    public int highestVersion(String subject) {
+    public List<Integer> versionNumbers(String subject) {
         return OtherRegistry.ifPresent(() -> OtherRegistry.all(this, path(subject) + "/versions?deleted=true")).stream()
                 .flatMap(Set::stream)
-                .mapToInt(Integer::parseInt)
-                .max()
-                .orElse(0);
+                .map(Integer::valueOf)
+                .sorted()
+                .toList();
     }
 
     /** A version as the REST API describes it. */
@@ -145,7 +159,7 @@ public final class RestRegistry implements SchemaRegistry {
         return call(path, null);
     }
 
-    private JsonNode call(String path, @Nullable Schema body) {
+    private JsonNode call(String path, @Nullable JsonNode body) {
         for (int attempt = 0; ; attempt++) {
             Server server = servers.get(attempt % servers.size());
             LograftException failure;
@@ -165,7 +179,7 @@ public final class RestRegistry implements SchemaRegistry {
         }
     }
 
-    private JsonNode exchange(Server server, String path, @Nullable Schema body) throws IOException {
+    private JsonNode exchange(Server server, String path, @Nullable JsonNode body) throws IOException {
         HttpURLConnection http =
                 (HttpURLConnection) URI.create(server.url + path).toURL().openConnection();
         if (tls != null && http instanceof HttpsURLConnection https) {
@@ -184,7 +198,7 @@ public final class RestRegistry implements SchemaRegistry {
             http.setRequestProperty("Content-Type", SchemaJson.MEDIA_TYPE);
             http.setDoOutput(true);
             try (OutputStream out = http.getOutputStream()) {
-                JsonText.MAPPER.writeValue(out, SchemaJson.write(body, JsonText.MAPPER.createObjectNode()));
+                JsonText.MAPPER.writeValue(out, body);
             }
         }
         int status = http.getResponseCode();

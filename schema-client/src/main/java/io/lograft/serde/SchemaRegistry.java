@@ -15,7 +15,7 @@ public interface SchemaRegistry extends SchemaSource {
     /** The ID of the schema. It becomes a new version unless the subject has it. */
     int register(String subject, Schema schema);
 
-    /** Throws unless the schema has or gets this version, or that is 0. Only the cluster's own registry checks that. */
+    /** Throws unless the schema has or gets this version, or that is 0. Some other registries do not check that. */
     default int register(String subject, Schema schema, int version) {
         return register(subject, schema);
     }

@@ -92,7 +92,12 @@ public final class SchemaJson {
     }
 
     /** Refuses metadata, rules and tags, which would be lost. Clients send empty ones. */
-    public static void refuseDataContract(JsonNode json) {
+    public static void refuseDataContract(JsonNode given) {
+        JsonNode json = given.deepCopy();
+        // Confluent's registry adds it when a registration names its version. It only repeats that number.
+        if (json.at("/metadata/properties") instanceof ObjectNode properties) {
+            properties.remove("confluent:version");
+        }
         for (String field : List.of("metadata", "ruleSet", "schemaTagsToAdd", "schemaTagsToRemove")) {
             if (!isBlank(json.path(field))) {
                 throw Limits.invalid(

@@ -25,7 +25,7 @@ public final class SubjectSchemas {
     /** The schema with which records of this type are written to the subject. Throws {@link LograftException}. */
     public static Schema next(SchemaType language, DataType type, String subject, VersionSource source) {
         return language == SchemaType.SCHEMA_TYPE_PROTOBUF
-                ? next(type, subject, versions(subject, source.highestVersion(subject), source), source)
+                ? next(type, subject, versions(subject, source.versionNumbers(subject), source), source)
                 : PlainJson.schema(language, type);
     }
 
@@ -43,8 +43,9 @@ public final class SubjectSchemas {
             return register(PlainJson.schema(language, type), 0, registry);
         }
         while (true) {
-            int highest = source.highestVersion(subject);
-            List<Version> versions = versions(subject, highest, source);
+            List<Integer> numbers = source.versionNumbers(subject);
+            int highest = numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
+            List<Version> versions = versions(subject, numbers, source);
             Schema schema = next(type, subject, versions, source);
             boolean known = versions.stream()
                     .map(Version::fingerprint)
@@ -52,7 +53,7 @@ public final class SubjectSchemas {
             try {
                 return register(schema, known ? 0 : highest + 1, registry);
             } catch (LograftException refused) {
-                if (source.highestVersion(subject) == highest) {
+                if (source.versionNumbers(subject).equals(numbers)) {
                     throw refused;
                 }
             }
@@ -82,18 +83,20 @@ public final class SubjectSchemas {
     }
 
     /** The newest first, with the soft-deleted ones, whose records may still be in the topic. */
-    private static List<Version> versions(String subject, int highest, VersionSource source) {
+    private static List<Version> versions(String subject, List<Integer> numbers, VersionSource source) {
         List<Version> versions = new ArrayList<>();
-        for (int number = highest; number > 0; number--) {
+        for (int number : numbers) {
             Optional<Resolved> version = source.find(subject, number)
                     .map(found -> Resolved.of(found.getRegistered().getSchema(), source));
             if (version.isPresent()
                     && version.get().parsed() instanceof ProtobufSchema file
                     && !file.descriptor().getMessageTypes().isEmpty()) {
-                versions.add(new Version(
-                        number,
-                        version.get().fingerprint(),
-                        file.descriptor().getMessageTypes().get(0)));
+                versions.add(
+                        0,
+                        new Version(
+                                number,
+                                version.get().fingerprint(),
+                                file.descriptor().getMessageTypes().get(0)));
             }
         }
         return versions;

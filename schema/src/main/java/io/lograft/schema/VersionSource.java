@@ -3,7 +3,9 @@ package io.lograft.schema;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.proto.v1.SchemaVersion;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Where references are resolved. May block, and throws {@link LograftException}. */
 public interface VersionSource {
@@ -22,12 +24,15 @@ public interface VersionSource {
         }
     }
 
-    /** Also of soft-deleted versions; 0 if there is none. This default stops at the first gap after the latest version. */
-    default int highestVersion(String subject) {
+    /**
+     * Ascending, with those of soft-deleted versions. This default may name versions that do not exist, and stops at the first gap after the
+     * latest version.
+     */
+    default List<Integer> versionNumbers(String subject) {
         int highest = find(subject, -1).map(SchemaVersion::getVersion).orElse(0);
         while (find(subject, highest + 1).map(SchemaVersion::getVersion).orElse(0) > highest) {
             highest++;
         }
-        return highest;
+        return IntStream.rangeClosed(1, highest).boxed().toList();
     }
 }

@@ -11,6 +11,7 @@ import io.lograft.serde.RestRegistry;
 import io.lograft.serde.SchemaRegistry;
 import io.lograft.service.command.CommandConfig;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -70,8 +71,8 @@ public final class ServiceRegistry implements SchemaRegistry {
     }
 
     @Override
-    public int highestVersion(String subject) {
-        return call(registry -> registry.highestVersion(subject));
+    public List<Integer> versionNumbers(String subject) {
+        return call(registry -> registry.versionNumbers(subject));
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.lograft.sql.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.Schema;
+import io.lograft.proto.v1.SchemaType;
 import io.lograft.schema.PlainJson;
 import io.lograft.schema.Resolved;
 import io.lograft.schema.SubjectSchemas;
@@ -39,8 +41,13 @@ public final class RegistryWriter {
 
     private final SchemaRegistry registry;
     private final String subject;
+    private final SchemaType language;
+
+    /** The type of a schema that continues the subject's versions, and so depends on them until it is registered. */
+    private final @Nullable DataType struct;
+
     private final Schema schema;
-    private final RecordType type;
+    private RecordType type;
     private final RowType columns;
     private final ProjectedRowData projected;
     private final List<String> neverNull;
@@ -62,9 +69,17 @@ public final class RegistryWriter {
         skipsNulls = encoding.layout().ksqlDb();
         subject = subject(relation.topic(), key);
         id = encoding.schemaId();
-        schema = id == null
-                ? made(encoding, relation.rowType(own), key)
-                : registry.byId(id).getSchema();
+        language = encoding.format().language();
+        RowType row = relation.rowType(own);
+        boolean single = (key || unwrapped) && row.getFieldCount() == 1 && encoding.format() != Format.PROTOBUF;
+        struct = id != null || single ? null : struct(encoding, row);
+        if (id != null) {
+            schema = registry.byId(id).getSchema();
+        } else if (struct != null) {
+            schema = SubjectSchemas.next(language, struct, subject, registry);
+        } else {
+            schema = PlainJson.schema(language, SchemaTypes.registered(row.getTypeAt(0)));
+        }
         type = recordType(Resolved.of(schema, registry).parsed(), id == null ? null : encoding.schemaName());
         bare = encoding.layout().unwrapped() || SchemaTypes.isBare(type.dataType(), relation.rowType(own), key);
         // A declared value may repeat columns of the key.
@@ -98,30 +113,26 @@ public final class RegistryWriter {
         }
     }
 
-    private Schema made(Encoding encoding, RowType columns, boolean key) {
-        if ((key || encoding.layout().unwrapped())
-                && columns.getFieldCount() == 1
-                && encoding.format() != Format.PROTOBUF) {
-            return PlainJson.schema(encoding.format().language(), SchemaTypes.registered(columns.getTypeAt(0)));
-        }
+    private static DataType struct(Encoding encoding, RowType columns) {
         String name = encoding.schemaName() == null && encoding.format() == Format.AVRO_SR
                 ? AVRO_RECORD
                 : encoding.schemaName();
-        return SubjectSchemas.next(
-                encoding.format().language(),
-                SchemaTypes.struct(
-                                columns,
-                                !(encoding.format() == Format.PROTOBUF
-                                                && encoding.layout().ksqlDb())
-                                        || encoding.layout().optionalFields())
-                        .with(DataType.Notes.NONE.withName(name)),
-                subject,
-                registry);
+        return SchemaTypes.struct(
+                        columns,
+                        !(encoding.format() == Format.PROTOBUF
+                                        && encoding.layout().ksqlDb())
+                                || encoding.layout().optionalFields())
+                .with(DataType.Notes.NONE.withName(name));
     }
 
     /** Registers a schema that was made, unless that is done. */
     int register() {
-        if (id == null) {
+        if (id == null && struct != null) {
+            RegisteredSchema registered = SubjectSchemas.register(
+                    language, struct, subject, registry, (made, version) -> registry.register(subject, made, version));
+            type = recordType(Resolved.of(registered.getSchema(), registry).parsed(), null);
+            id = registered.getId();
+        } else if (id == null) {
             id = registry.register(subject, schema);
         }
         return id;

@@ -92,6 +92,17 @@ final class RegistryFormatsTest {
     }
 
     @Test
+    void twoQueriesThatStartTogetherGiveTheirNewColumnsDifferentNumbers() throws IOException {
+        Relation taxed = relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "tax INT");
+        RecordEncoder later = new RecordEncoder(taxed, registry);
+        write(relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "discount INT"), "{'a':1}");
+        later.register();
+        String latest =
+                registry.version("t-value", -1).getRegistered().getSchema().getText();
+        assertTrue(latest.contains("tax = 3"), latest);
+    }
+
+    @Test
     void aRegistryFailureStopsTheQueryButAnUnknownIdSkipsTheRecord() throws IOException {
         Relation relation = relation(Encoding.of(Format.KAFKA), Encoding.of(Format.AVRO_SR), "a INT");
         ProducerRecord<byte[], byte[]> record = write(relation, "{'a':1}");

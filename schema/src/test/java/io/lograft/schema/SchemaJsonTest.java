@@ -1,0 +1,18 @@
+package io.lograft.schema;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.lograft.schema.model.JsonText;
+import org.junit.jupiter.api.Test;
+
+class SchemaJsonTest {
+    private static void check(String property) {
+        SchemaJson.refuseDataContract(JsonText.record("{\"metadata\":{\"properties\":{\"" + property + "\":\"2\"}}}"));
+    }
+
+    @Test
+    void theVersionThatConfluentRecordsIsNoDataContract() {
+        assertDoesNotThrow(() -> check("confluent:version"));
+        TestSchemas.assertFails("has metadata", () -> check("owner"));
+    }
+}

@@ -156,6 +156,20 @@ record StatementScenarios(SqlCluster cluster) {
         cluster.awaitTexts(
                 "SET 'sql.join.rows' = 'current'; SELECT tier FROM visits v JOIN tiers ON v.id = tiers.id WHERE t = 500",
                 "{'tier':'silver'}");
+        for (String from : List.of(
+                "(SELECT * FROM visits WHERE t > 0) v JOIN tiers ON v.id = tiers.id",
+                "visits JOIN tiers USING (id)",
+                "visits v, tiers WHERE v.id = tiers.id",
+                "tiers JOIN visits v ON v.id = tiers.id")) {
+            String error = cluster.error("SELECT tier FROM " + from);
+            assertTrue(error.contains("rows of tiers that are later"), error);
+        }
+        cluster.awaitTexts(
+                "SET 'sql.join.rows' = 'current'; SELECT tier FROM visits JOIN tiers USING (id) WHERE t = 500",
+                "{'tier':'silver'}");
+        String zoned = cluster.error(
+                "SET 'table.local-time-zone' = 'Asia/Kolkata'; SELECT COUNT(*) FROM visits WINDOW TUMBLING (SIZE 1 DAY)");
+        assertTrue(zoned.contains("only Flink SQL follows it"), zoned);
         cluster.rows(
                 "SET 'auto.offset.reset' = 'earliest'; CREATE TABLE seen AS SELECT id, COUNT(*) AS n FROM visits GROUP BY id");
         cluster.awaitTexts(

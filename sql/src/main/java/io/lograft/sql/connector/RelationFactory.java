@@ -6,6 +6,7 @@ import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
@@ -114,5 +115,10 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                 options.get(NULL_KEYS),
                 context.getConfiguration().get(Operators.ROWS_STAY),
                 options.get(FUTURE_MS));
+    }
+
+    /** Empty for one of Flink's own sources. */
+    public static Optional<Relation> relationOf(DynamicTableSource source) {
+        return source instanceof RelationSource own ? Optional.of(own.relation()) : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package io.lograft.sql.connector;
 
 import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,10 @@ final class RelationSource
         this.read = read;
         this.produced = produced;
         projection = Projection.all(read.relation());
+    }
+
+    Relation relation() {
+        return read.relation();
     }
 
     @Override

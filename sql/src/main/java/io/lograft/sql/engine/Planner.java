@@ -108,6 +108,9 @@ public final class Planner {
         }
         query.grace().ifPresent(grace -> options.put(RelationFactory.GRACE.key(), grace.toMillis() + " ms"));
         options.put(RelationFactory.EXACT.key(), "true");
+        if (session.joinsCurrentRows() || session.isFlinkDialect()) {
+            options.put(PlannerRules.JOINS_CURRENT_ROWS.key(), "true");
+        }
         options.putAll(query.operators());
         if (query.windowUpdates()) {
             options.put("table.exec.emit.early-fire.enabled", "true");

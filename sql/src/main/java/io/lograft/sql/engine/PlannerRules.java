@@ -3,6 +3,8 @@ package io.lograft.sql.engine;
 import java.util.Objects;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.rex.RexExecutor;
+import org.apache.flink.configuration.ConfigOption;
+import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.table.api.TableConfig;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.internal.TableEnvironmentImpl;
@@ -12,9 +14,14 @@ import org.apache.flink.table.planner.plan.optimize.program.FlinkBatchProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkOptimizeContext;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkStreamProgram;
+import org.apache.flink.table.planner.utils.ShortcutUtils;
 
 /** What Lograft changes in Flink's parser and optimizer. */
 public final class PlannerRules {
+    /** Whether a stream may be joined with a table's current rows. */
+    static final ConfigOption<Boolean> JOINS_CURRENT_ROWS =
+            ConfigOptions.key("lograft.joins-current-rows").booleanType().defaultValue(false);
+
     private PlannerRules() {}
 
     /** Overflows go unchecked only in the replacement of a query whose state has no room for the checks. */
@@ -59,6 +66,12 @@ public final class PlannerRules {
             FlinkChainedProgram<C> program, String foldingPhase, String logicalPhase) {
         program.addBefore(
                 foldingPhase, "overflows", (root, context) -> new OverflowChecks(root.getCluster()).check(root));
+        program.addBefore(
+                logicalPhase,
+                "joins",
+                (root, context) -> ShortcutUtils.unwrapTableConfig(root).get(JOINS_CURRENT_ROWS)
+                        ? root
+                        : StreamTableJoins.check(root));
         program.addBefore(logicalPhase, "sums", (root, context) -> SumChecks.check(root));
         return program;
     }

@@ -29,6 +29,8 @@ public record Session(
     /** The property that chooses between standard SQL's results and ksqlDB's, where they differ. */
     public static final String SEMANTICS = "sql.semantics";
 
+    public static final String TIME_ZONE = "table.local-time-zone";
+
     static final String PARALLELISM = "parallelism.default";
     static final String RUNTIME_MODE = "execution.runtime-mode";
 
@@ -151,6 +153,12 @@ public record Session(
     /** Whether a stream-table join takes a key's current row, instead of the one as of the record's time. */
     public boolean joinsCurrentRows() {
         return choice(JOIN_ROWS).equals("current");
+    }
+
+    /** The time zone, unless it is UTC. */
+    public Optional<String> localZone() {
+        return Optional.ofNullable(properties.get(TIME_ZONE))
+                .filter(zone -> !zone.matches("(Etc/)?(UTC|GMT)([+-]00:00)?"));
     }
 
     public boolean isFlinkDialect() {

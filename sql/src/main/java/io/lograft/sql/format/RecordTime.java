@@ -38,19 +38,22 @@ public final class RecordTime {
     /** Throws {@code BadRecord} if the row has no valid time. */
     public long millis(RowData row) {
         Object value = getter.getFieldOrNull(row);
-        long timeMs = -1;
+        if (value == null) {
+            throw new BadRecord("the timestamp column " + column + " is NULL");
+        }
+        long timeMs;
         try {
             if (value instanceof Long number) {
                 timeMs = number;
             } else if (value instanceof TimestampData timestamp) {
                 timeMs = timestamp.getMillisecond();
-            } else if (value != null) {
+            } else {
                 timeMs = pattern == null
                         ? TimeParser.iso(value.toString())
                         : TimeParser.parse(pattern, value.toString(), ZoneOffset.UTC);
             }
         } catch (DateTimeException | ArithmeticException malformed) {
-            throw bad(value, "does not match timestamp_format");
+            throw bad(value, pattern == null ? "is not a valid time in ISO 8601" : "does not match timestamp_format");
         }
         if (timeMs < 0 || timeMs > TimeParser.MILLIS_MAX) {
             throw bad(value, "is not within the years 1970 to 9999 as milliseconds");
@@ -58,7 +61,7 @@ public final class RecordTime {
         return timeMs;
     }
 
-    private BadRecord bad(@Nullable Object value, String problem) {
+    private BadRecord bad(Object value, String problem) {
         return new BadRecord(
                 "the timestamp column " + column + " is " + Values.shown(String.valueOf(value)) + ", which " + problem);
     }

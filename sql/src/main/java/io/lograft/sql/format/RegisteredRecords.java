@@ -1,6 +1,9 @@
 package io.lograft.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.schema.Frame;
@@ -53,7 +56,8 @@ public final class RegisteredRecords {
     private static Plain read(Frame frame, ParsedSchema schema) {
         try {
             Frame.Body body = frame.body(schema);
-            return new Plain(body.type().dataType(), PlainJson.read(body));
+            return new Plain(
+                    body.type().dataType(), withoutPartialDates(body.type().dataType(), PlainJson.read(body)));
         } catch (RecordMismatch mismatch) {
             // Its message names fields, and a record can name a schema that the user may not read.
             throw new BadRecord("it does not match the " + frame.name() + "; see `lograft consume --decode`");
@@ -82,5 +86,25 @@ public final class RegisteredRecords {
             unknown.put(frame.name(), System.currentTimeMillis());
         }
         throw new BadRecord("the registry has no " + frame.name());
+    }
+
+    /** Protobuf's date may lack its year, month or day. No DATE stands for that, but the record is valid. */
+    private static JsonNode withoutPartialDates(DataType type, JsonNode value) {
+        if (type.kind() == DataType.Kind.DATE && value.isObject()) {
+            return NullNode.getInstance();
+        }
+        if (type.kind() == DataType.Kind.STRUCT && value instanceof ObjectNode struct) {
+            type.fields().stream()
+                    .filter(field -> struct.path(field.name()).isContainerNode())
+                    .forEach(field ->
+                            struct.set(field.name(), withoutPartialDates(field.type(), struct.path(field.name()))));
+        } else if (type.kind() == DataType.Kind.MAP && value instanceof ObjectNode map) {
+            map.properties().forEach(entry -> entry.setValue(withoutPartialDates(type.element(), entry.getValue())));
+        } else if (type.kind() == DataType.Kind.ARRAY && value instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, withoutPartialDates(type.element(), array.path(i)));
+            }
+        }
+        return value;
     }
 }

@@ -2,6 +2,7 @@ package io.lograft.sql.statement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lograft.base.text.Values;
 import io.lograft.sql.access.Access;
 import io.lograft.sql.catalog.Relations;
 import io.lograft.sql.catalog.TopicCatalog;
@@ -11,6 +12,7 @@ import io.lograft.sql.engine.Session;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Statement;
 import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.Translation;
@@ -48,6 +50,12 @@ record Call(Services services, Statement statement, Session session, Relations r
 
     /** For one translation. */
     Context context() {
+        // The translation converts between timestamps and epoch milliseconds as if both were in UTC.
+        session.localZone().ifPresent(zone -> {
+            throw new SqlError(
+                    Session.TIME_ZONE + " is " + Values.shown(zone)
+                            + ", but only Flink SQL follows it; SET 'sql.dialect' = 'flink', or UNSET it and give the zone to CONVERT_TZ or FORMAT_TIMESTAMP");
+        });
         return new Context(
                         relations::find,
                         session.followsKsqlDb(),

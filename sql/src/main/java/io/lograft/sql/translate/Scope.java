@@ -137,7 +137,7 @@ final class Scope {
             throw new SqlError(
                     sources.get(0).node,
                     "Object " + Values.shown(Words.text(named.objectName())) + " not found as a stream or topic, which "
-                            + feature + " needs");
+                            + feature + " needs; a view or one of Flink's tables cannot take its place");
         }
         if (sources.isEmpty() || sources.get(0).relation == null) {
             throw new SqlError(

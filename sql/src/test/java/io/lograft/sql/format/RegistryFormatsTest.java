@@ -103,6 +103,15 @@ final class RegistryFormatsTest {
     }
 
     @Test
+    void aProtobufDateWithoutADayIsNullAndKeepsItsRecord() throws IOException {
+        Relation relation = relation(Encoding.of(Format.KAFKA), Encoding.of(Format.PROTOBUF), "a INT", "due DATE");
+        byte[] whole = write(relation, "{'a':1,'due':'2020-01-02'}").value();
+        // The day is the last byte.
+        whole[whole.length - 1] = 0;
+        assertEquals("{'a':1,'due':null}", read(relation, new ProducerRecord<>("t", whole)));
+    }
+
+    @Test
     void aRegistryFailureStopsTheQueryButAnUnknownIdSkipsTheRecord() throws IOException {
         Relation relation = relation(Encoding.of(Format.KAFKA), Encoding.of(Format.AVRO_SR), "a INT");
         ProducerRecord<byte[], byte[]> record = write(relation, "{'a':1}");

@@ -48,6 +48,16 @@ class JsonSchemaTest {
     }
 
     @Test
+    void keywordsOfTheLatestDraftApplyWithoutItsName() {
+        Resolved pydantic =
+                json("{'properties':{'pos':{'prefixItems':[{'type':'number'},{'type':'number'}],'items':false}}}");
+        pydantic.checkNew();
+        assertEquals("{'pos':[1,2]}", roundTrip(pydantic, "{'pos':[1,2]}"));
+        assertFails("field 'pos[1]'", () -> roundTrip(pydantic, "{'pos':[1,'a']}"));
+        assertFails("field '[0]'", () -> roundTrip(json("{'items':[{'type':'number'}],'minContains':1}"), "['a']"));
+    }
+
+    @Test
     void referencesAreFoundByIdAndAnchor() {
         Resolved schema = json(
                 "{'$schema':'https://json-schema.org/draft/2020-12/schema','$id':'https://example.org/a/order','prefixItems':[{'$ref':'money#cents'},{'$ref':'#'}]}",

@@ -59,7 +59,11 @@ final class Document {
         this.others = others;
         this.root = read(source.text());
         identified.put(UNNAMED.toString(), root);
-        index(root, new Scope(UNNAMED, draftOf(root).orElse(draft)));
+        index(
+                root,
+                new Scope(
+                        UNNAMED,
+                        draftOf(root).orElse(impliesLatestDraft(root) ? SpecificationVersion.DRAFT_2020_12 : draft)));
     }
 
     static JsonNode read(String text) {
@@ -75,6 +79,25 @@ final class Document {
         return Stream.of(SpecificationVersion.values())
                 .filter(version -> declared.contains(version.getDialectId().replaceAll("https?://|#", "")))
                 .findFirst();
+    }
+
+    /** Pydantic and OpenAPI 3.1 write draft 2020-12 without saying so. Draft 7 would ignore what only the later drafts have. */
+    private static boolean impliesLatestDraft(JsonNode root) {
+        boolean later = false;
+        List<JsonNode> open = new ArrayList<>(List.of(root));
+        while (!open.isEmpty()) {
+            JsonNode schema = open.remove(open.size() - 1);
+            if (schema.path("items").isArray()
+                    || schema.has("dependencies")
+                    || schema.path("$id").asText().contains("#")) {
+                return false;
+            }
+            for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
+                later |= keyword.getKey().equals("prefixItems") || Node.SINCE_2019.contains(keyword.getKey());
+                Keywords.subschemas(keyword.getKey(), keyword.getValue()).forEach(open::add);
+            }
+        }
+        return later;
     }
 
     JsonNode root() {

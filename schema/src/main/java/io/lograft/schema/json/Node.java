@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A subschema within its bundle. Two are equal if they are the same subschema. */
 final class Node {
-    private static final Set<String> SINCE_2019 = Set.of(
+    static final Set<String> SINCE_2019 = Set.of(
             "dependentRequired",
             "dependentSchemas",
             "unevaluatedItems",

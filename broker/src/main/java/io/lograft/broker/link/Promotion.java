@@ -99,8 +99,8 @@ final class Promotion {
     }
 
     private static Progress refuse(Throwable failure) {
-        throw LinkChanges.refused(
-                "nothing was promoted: " + Steps.message(failure) + "; retry, or add --force if the source is lost");
+        throw LinkChanges.refused("nothing was promoted: " + Steps.message(failure)
+                + "; if the source is lost, add --force, which promotes every topic unless --topics names some");
     }
 
     /** Returns once the copies have all records and group offsets of a quiet source. */

@@ -12,7 +12,8 @@ final class Stop extends LograftException {
     }
 
     static Stop diverged(String observed) {
-        return new Stop(observed
-                + "; delete the copy to mirror the topic again, or keep it with `lograft link promote --force`");
+        return new Stop(
+                observed
+                        + "; delete the copy to mirror the topic again, or keep it with `lograft link promote LINK --force --topics TOPIC`");
     }
 }

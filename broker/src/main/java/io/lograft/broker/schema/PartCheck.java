@@ -122,6 +122,8 @@ final class PartCheck {
 
     private RecordMismatch unknown(String what) {
         unknownSchema = true;
-        return new RecordMismatch(what + "; register it, or check that the producer uses this cluster's registry");
+        return new RecordMismatch(
+                what
+                        + "; register it, also if its version was deleted, or check that the producer uses this cluster's registry");
     }
 }

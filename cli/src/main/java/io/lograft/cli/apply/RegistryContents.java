@@ -9,6 +9,7 @@ import io.lograft.proto.v1.ListSchemaVersionsRequest;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +25,14 @@ import java.util.stream.Stream;
  * @param versions with the soft-deleted ones
  * @param settings of the subjects that have their own; the registry's are under the empty name
  * @param mirrored the subjects of mirror topics
+ * @param validated the subjects whose topics accept only records with a registered schema
  */
-record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings> settings, Set<String> mirrored) {
-    static final RegistryContents EMPTY = new RegistryContents(List.of(), Map.of(), Set.of());
+record RegistryContents(
+        List<SchemaVersion> versions,
+        Map<String, SchemaSettings> settings,
+        Set<String> mirrored,
+        Set<String> validated) {
+    static final RegistryContents EMPTY = new RegistryContents(List.of(), Map.of(), Set.of(), Set.of());
 
     private static final int CALLS_AT_ONCE = 16;
 
@@ -36,7 +42,7 @@ record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings
         try {
             if (!sections.contains(Section.schemas)) {
                 return sections.contains(Section.registry)
-                        ? new RegistryContents(List.of(), settings(schemas, List.of("")), Set.of())
+                        ? new RegistryContents(List.of(), settings(schemas, List.of("")), Set.of(), Set.of())
                         : EMPTY;
             }
             List<SchemaVersion> versions = schemas.list(ListSchemaVersionsRequest.newBuilder()
@@ -58,13 +64,24 @@ record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings
                     topics.stream()
                             .filter(topic -> !topic.link().isEmpty())
                             .flatMap(topic -> Stream.of(topic.name() + "-key", topic.name() + "-value"))
-                            .collect(Collectors.toSet()));
+                            .collect(Collectors.toSet()),
+                    topics.stream().flatMap(RegistryContents::validated).collect(Collectors.toSet()));
         } catch (CompletionException failure) {
             if (Connection.isRefusal(failure, ErrorCode.UNSUPPORTED_VERSION)) {
                 return EMPTY;
             }
             throw failure;
         }
+    }
+
+    private static Stream<String> validated(TopicDescription topic) {
+        Map<String, String> configs = new HashMap<>(topic.inheritedConfigs());
+        configs.putAll(topic.configs());
+        return Stream.of("key", "value")
+                .filter(side -> !configs.getOrDefault(side + ".schema.validation", "none")
+                                .equals("none")
+                        || Boolean.parseBoolean(configs.get("confluent." + side + ".schema.validation")))
+                .map(side -> topic.name() + "-" + side);
     }
 
     private static List<String> withSettings(SchemaAdmin schemas) {

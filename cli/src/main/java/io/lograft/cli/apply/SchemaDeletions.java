@@ -170,6 +170,12 @@ final class SchemaDeletions {
                 .setSubject(key.subject())
                 .setVersion(key.number())
                 .build();
+        if (prune && registry.validated().contains(key.subject())) {
+            plan.notes()
+                    .add("the topic of " + Values.shown(key.subject())
+                            + " validates records, and will refuse those with "
+                            + (key.number() == 0 ? "any of its schemas" : "the ID of version " + key.number()));
+        }
         if (prune && exists) {
             Set<ErrorCode> ignored = new HashSet<>(settings.lifted(key.subject()));
             ignored.add(ErrorCode.SCHEMA_REFERENCED);

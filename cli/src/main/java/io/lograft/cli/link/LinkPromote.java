@@ -68,8 +68,13 @@ public final class LinkPromote implements Callable<Integer> {
             LinkReport.printTopics(promoted.getTopicsList(), true);
         }
         LinkReport.warn(promoted.getWarningsList());
+        // The response names the topics of earlier promotions too, without their partitions.
+        long earlier = promoted.getTopicsList().stream()
+                .filter(topic -> topic.getPartitionsCount() == 0)
+                .count();
         Terminal.standard()
-                .say("promoted " + promoted.getTopicsCount() + " topics"
+                .say("promoted " + (promoted.getTopicsCount() - earlier) + " topics"
+                        + (earlier == 0 ? "" : " (" + earlier + " more were promoted earlier)")
                         + (force
                                 ? "; " + losses(promoted.getTopicsList())
                                 : ", with the offsets of " + promoted.getGroups() + " groups"));

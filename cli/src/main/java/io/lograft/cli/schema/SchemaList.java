@@ -4,15 +4,18 @@ import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Table;
+import io.lograft.client.SchemaAdmin;
 import io.lograft.proto.v1.ListSchemaVersionsRequest;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.SchemaJson;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +52,17 @@ public final class SchemaList implements Callable<Integer> {
         Terminal terminal = Terminal.standard();
         List<SchemaVersion> versions;
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
-            versions = connection.admin().schemas().list(request.build()).join();
+            SchemaAdmin schemas = connection.admin().schemas();
+            versions = schemas.list(request.build()).join();
+            if (deleted && subject == null) {
+                // A subject whose highest version is deleted may still have a live one.
+                versions = Stream.concat(
+                                schemas.list(request.setIncludeDeleted(false).build()).join().stream(),
+                                versions.stream())
+                        .distinct()
+                        .sorted(Comparator.comparing(SchemaVersion::getSubject))
+                        .toList();
+            }
         }
         if (output.json()) {
             SchemaReport.print(

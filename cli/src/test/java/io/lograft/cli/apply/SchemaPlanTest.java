@@ -75,7 +75,7 @@ final class SchemaPlanTest {
                 Set.of(),
                 true,
                 Map.of(),
-                new RegistryContents(List.copyOf(versions), settings, mirrored));
+                new RegistryContents(List.copyOf(versions), settings, mirrored, Set.of("validated-value")));
     }
 
     private Plan plan(String file, Pruning pruning) {
@@ -90,6 +90,15 @@ final class SchemaPlanTest {
 
     private String export() {
         return ClusterFileWriter.text(cluster(), EnumSet.of(Section.registry, Section.schemas));
+    }
+
+    @Test
+    void pruningSaysWhichTopicWillRefuseRecords() {
+        add("validated-value", text("a"));
+        assertEquals(
+                List.of(
+                        "the topic of 'validated-value' validates records, and will refuse those with any of its schemas"),
+                List.copyOf(plan("schemas: []", Pruning.ON).notes()));
     }
 
     @Test

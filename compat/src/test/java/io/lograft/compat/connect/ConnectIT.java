@@ -289,7 +289,7 @@ final class ConnectIT {
     }
 
     private void assertTotals(Postgres postgres, String query, String expected) throws Exception {
-        SqlClient sql = new SqlClient(new LocalService(cluster, Service.SQL).url());
+        SqlClient sql = new SqlClient(new LocalService(cluster, Service.SQL).ownersUrl());
         List<String> totals = postgres.query("store", expected)
                 .lines()
                 .map(line -> line.replaceFirst("\\.?0*$", ""))

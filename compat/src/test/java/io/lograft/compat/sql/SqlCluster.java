@@ -68,6 +68,11 @@ final class SqlCluster implements AutoCloseable {
         workspace.run("./lograft topic create %s --partitions 3; ./lograft produce %1$s < %s".formatted(topic, file));
     }
 
+    void deleteKey(String topic, String key) throws IOException, InterruptedException {
+        workspace.run("echo '{\"key\":\"%s\",\"value\":null}' | ./lograft produce %s --format json-each-row"
+                .formatted(key, topic));
+    }
+
     SqlClient client() throws CommandFailure {
         try {
             return new SqlClient(server.ownersUrl());

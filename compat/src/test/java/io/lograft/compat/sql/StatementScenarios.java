@@ -37,6 +37,7 @@ record StatementScenarios(SqlCluster cluster) {
                 dynamicTest("formats are written and read", this::formats),
                 dynamicTest("columns come from registered schemas, and results get theirs", this::registeredSchemas),
                 dynamicTest("a stream joins the table as of its time", this::streamTableJoin),
+                dynamicTest("joins of tables follow updates and deletions", this::tableJoins),
                 dynamicTest("an idle partition does not stall a window", this::idlePartition),
                 dynamicTest("streams are rekeyed and merged", this::partitionByAndInsert),
                 dynamicTest("push queries are limited, and end with their clients", this::pushQueries),
@@ -138,6 +139,34 @@ record StatementScenarios(SqlCluster cluster) {
         CREATE TABLE items (id INT PRIMARY KEY, item STRING) WITH (kafka_topic='changes', value_format='DEBEZIUM_JSON');
         SELECT * FROM items WHERE id IN (1, 2)
         """));
+    }
+
+    private void tableJoins() throws Exception {
+        cluster.rows("""
+        CREATE TABLE bids (id STRING PRIMARY KEY, bid INT) WITH (partitions=1);
+        CREATE TABLE asks (id STRING PRIMARY KEY, ask INT) WITH (partitions=1);
+        INSERT INTO bids VALUES ('x', 1), ('y', 1);
+        INSERT INTO asks VALUES ('x', 2), ('y', 2);
+        CREATE TABLE paired AS SELECT b.id, ask FROM bids b LEFT JOIN asks a ON b.id = a.id;
+        CREATE TABLE nested AS SELECT b.id, ask FROM (SELECT id FROM bids) b LEFT JOIN asks a ON b.id = a.id;
+        CREATE TABLE below AS SELECT b.id, ask FROM bids b JOIN asks a ON b.id = a.id WHERE bid < ask;
+        CREATE TABLE asked AS SELECT id, bid FROM bids WHERE id IN (SELECT id FROM asks);
+        """);
+        cluster.awaitTexts("SELECT * FROM paired", "{'id':'x','ask':2}", "{'id':'y','ask':2}");
+        cluster.awaitTexts("SELECT * FROM below", "{'id':'x','ask':2}", "{'id':'y','ask':2}");
+        cluster.awaitTexts("SELECT * FROM asked", "{'id':'x','bid':1}", "{'id':'y','bid':1}");
+        cluster.rows("INSERT INTO asks VALUES ('x', 0)");
+        cluster.awaitTexts("SELECT * FROM paired", "{'id':'x','ask':0}", "{'id':'y','ask':2}");
+        cluster.awaitTexts("SELECT * FROM below", "{'id':'y','ask':2}");
+        cluster.deleteKey("asks", "x");
+        cluster.awaitTexts("SELECT * FROM paired", "{'id':'x','ask':null}", "{'id':'y','ask':2}");
+        cluster.awaitTexts("SELECT * FROM asked", "{'id':'y','bid':1}");
+        cluster.deleteKey("asks", "x");
+        cluster.rows("INSERT INTO asks VALUES ('y', 7)");
+        cluster.awaitTexts("SELECT * FROM nested", "{'id':'x','ask':null}", "{'id':'y','ask':7}");
+        for (String sink : List.of("paired", "nested", "below", "asked")) {
+            cluster.terminateQueryOf(sink);
+        }
     }
 
     private void streamTableJoin() throws Exception {

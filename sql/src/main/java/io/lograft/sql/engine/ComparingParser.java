@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlInOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.SourceStringReader;
 import org.apache.flink.sql.parser.impl.FlinkSqlParserImpl;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class ComparingParser extends FlinkSqlParserImpl {
     ComparingParser(Reader text) {
         super(text);
-        setOriginalSql(text.toString());
+        if (text instanceof SourceStringReader source) {
+            setOriginalSql(source.getSourceString());
+        }
     }
 
     @Override

@@ -108,7 +108,7 @@ public final class Planner {
         }
         query.grace().ifPresent(grace -> options.put(RelationFactory.GRACE.key(), grace.toMillis() + " ms"));
         options.put(RelationFactory.EXACT.key(), "true");
-        if (session.joinsCurrentRows() || session.isFlinkDialect()) {
+        if (session.joinsCurrentRows()) {
             options.put(PlannerRules.JOINS_CURRENT_ROWS.key(), "true");
         }
         options.putAll(query.operators());

@@ -5,6 +5,7 @@ import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.rex.RexExecutor;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
+import org.apache.flink.sql.parser.impl.FlinkSqlParserImpl;
 import org.apache.flink.table.api.TableConfig;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.internal.TableEnvironmentImpl;
@@ -19,20 +20,29 @@ import org.apache.flink.table.planner.utils.ShortcutUtils;
 /** What Lograft changes in Flink's parser and optimizer. */
 public final class PlannerRules {
     /** Whether a stream may be joined with a table's current rows. */
-    static final ConfigOption<Boolean> JOINS_CURRENT_ROWS =
-            ConfigOptions.key("lograft.joins-current-rows").booleanType().defaultValue(false);
+    public static final ConfigOption<Boolean> JOINS_CURRENT_ROWS = ConfigOptions.key(
+                    "table.optimizer.joins-current-rows")
+            .booleanType()
+            .defaultValue(false);
 
     private PlannerRules() {}
 
     /** Overflows go unchecked only in the replacement of a query whose state has no room for the checks. */
     public static void install(TableEnvironment environment, boolean checksOverflows) {
         TableConfig flink = environment.getConfig();
-        CalciteConfigBuilder calcite = new CalciteConfigBuilder().replaceSqlParserConfig(Planner.PARSER);
+        CalciteConfigBuilder calcite = new CalciteConfigBuilder()
+                .replaceSqlParserConfig(
+                        checksOverflows
+                                ? Planner.PARSER
+                                : Planner.PARSER.withParserFactory(FlinkSqlParserImpl.FACTORY));
         if (checksOverflows) {
-            calcite.replaceStreamProgram(checked(
-                            FlinkStreamProgram.buildProgram(flink),
-                            FlinkStreamProgram.DEFAULT_REWRITE(),
-                            FlinkStreamProgram.LOGICAL()))
+            var streaming = FlinkStreamProgram.buildProgram(flink);
+            streaming.addBefore(
+                    FlinkStreamProgram.PHYSICAL_REWRITE(),
+                    "old rows",
+                    (root, context) -> RetractingJoin.whereNeeded(root));
+            calcite.replaceStreamProgram(
+                            checked(streaming, FlinkStreamProgram.DEFAULT_REWRITE(), FlinkStreamProgram.LOGICAL()))
                     .replaceBatchProgram(checked(
                             FlinkBatchProgram.buildProgram(flink),
                             FlinkBatchProgram.DEFAULT_REWRITE(),

@@ -156,8 +156,8 @@ public record Session(
     }
 
     /** The time zone, unless it is UTC. */
-    public Optional<String> localZone() {
-        return Optional.ofNullable(properties.get(TIME_ZONE))
+    public Optional<String> localZone(Map<String, String> defaults) {
+        return Optional.ofNullable(properties.getOrDefault(TIME_ZONE, defaults.get(TIME_ZONE)))
                 .filter(zone -> !zone.matches("(Etc/)?(UTC|GMT)([+-]00:00)?"));
     }
 

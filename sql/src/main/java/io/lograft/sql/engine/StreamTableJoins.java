@@ -55,6 +55,9 @@ final class StreamTableJoins {
     }
 
     private static boolean hasRecords(RelNode node) {
+        if (node instanceof Join filter && !filter.getJoinType().projectsRight()) {
+            return hasRecords(filter.getLeft());
+        }
         return !(node instanceof Aggregate || node instanceof Snapshot)
                 && (scanned(node).filter(relation -> !relation.table()).isPresent()
                         || node.getInputs().stream().anyMatch(StreamTableJoins::hasRecords));

@@ -10,11 +10,13 @@ import org.apache.flink.configuration.ReadableConfig;
 import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
 import org.apache.flink.streaming.api.operators.SimpleOperatorFactory;
 import org.apache.flink.streaming.api.transformations.OneInputTransformation;
+import org.apache.flink.streaming.api.transformations.TwoInputTransformation;
 import org.apache.flink.table.runtime.operators.aggregate.GroupAggFunction;
 import org.apache.flink.table.runtime.operators.aggregate.MiniBatchGlobalGroupAggFunction;
 import org.apache.flink.table.runtime.operators.aggregate.MiniBatchGroupAggFunction;
 import org.apache.flink.table.runtime.operators.aggregate.RecordCounter;
 import org.apache.flink.table.runtime.operators.bundle.KeyedMapBundleOperator;
+import org.apache.flink.table.runtime.operators.join.stream.StreamingJoinOperator;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.GroupWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SessionWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SlidingWindowAssigner;
@@ -57,6 +59,10 @@ public final class Operators {
                 if (step instanceof OneInputTransformation<?, ?> single
                         && single.getOperatorFactory() instanceof SimpleOperatorFactory<?> factory) {
                     adapt(factory.getOperator(), single.getInputType(), job);
+                } else if (step instanceof TwoInputTransformation<?, ?, ?> join
+                        && join.getOperatorFactory() instanceof SimpleOperatorFactory<?> factory
+                        && factory.getOperator().getClass() == StreamingJoinOperator.class) {
+                    Internals.set(factory, "operator", new OuterJoin((StreamingJoinOperator) factory.getOperator()));
                 }
             }
         }

@@ -51,10 +51,10 @@ record Call(Services services, Statement statement, Session session, Relations r
     /** For one translation. */
     Context context() {
         // The translation converts between timestamps and epoch milliseconds as if both were in UTC.
-        session.localZone().ifPresent(zone -> {
+        session.localZone(services.planner().defaults()).ifPresent(zone -> {
             throw new SqlError(
                     Session.TIME_ZONE + " is " + Values.shown(zone)
-                            + ", but only Flink SQL follows it; SET 'sql.dialect' = 'flink', or UNSET it and give the zone to CONVERT_TZ or FORMAT_TIMESTAMP");
+                            + ", but only Flink SQL follows it; SET it to 'UTC' and give the zone to CONVERT_TZ or FORMAT_TIMESTAMP, or write a SELECT or INSERT in Flink's dialect");
         });
         return new Context(
                         relations::find,

@@ -4,6 +4,7 @@ import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.engine.FlinkOperations;
 import io.lograft.sql.engine.Planner;
+import io.lograft.sql.engine.PlannerRules;
 import io.lograft.sql.engine.Session;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.format.JsonWriter;
@@ -15,6 +16,7 @@ import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -53,7 +55,11 @@ record FlinkStatement(Call call) {
         OptionalLong limit = push && emit + 2 < end
                 ? OptionalLong.of(Words.count(statement.tokens().get(end - 1)))
                 : OptionalLong.empty();
-        Translation translation = Translation.verbatim(statement.verbatim(push ? emit : end), limit, push);
+        Translation translation = Translation.verbatim(statement.verbatim(push ? emit : end), limit, push)
+                .withOperators(
+                        call.session().isFlinkDialect()
+                                ? Map.of(PlannerRules.JOINS_CURRENT_ROWS.key(), "true")
+                                : Map.of());
         if (!call.access().isAdministrator()) {
             // A mistyped statement is reported as such.
             Planner.checkSyntax(translation.sql());

@@ -49,6 +49,10 @@ public record Translation(
         static final Result NONE = new Result(List.of(), List.of(), null, false, Optional.empty());
     }
 
+    public Translation withOperators(Map<String, String> options) {
+        return new Translation(sql, limit, push, grace, windowUpdates, sessions, options, result, notices);
+    }
+
     /** A query that is Flink SQL already. */
     public static Translation verbatim(Sql sql, OptionalLong limit, boolean push) {
         return new Translation(sql, limit, push, Optional.empty(), false, false, Map.of(), Result.NONE, List.of());

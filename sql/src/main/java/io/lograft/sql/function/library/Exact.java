@@ -68,7 +68,10 @@ public final class Exact {
     @TakesNull
     public static @Nullable Object checkedAverage(LogicalType type, @Nullable Object average, @Nullable Object sum) {
         LogicalType sumType = type instanceof DecimalType ? type : new BigIntType();
-        if (sum instanceof Number about && (average == null || Math.abs(about.doubleValue()) >= limit(sumType) / 2)) {
+        if (sum instanceof Number about
+                && (average == null
+                        || Math.abs(about.doubleValue())
+                                >= (type instanceof DecimalType ? limit(type) : limit(sumType) / 2))) {
             throw overflow("the sum of about " + sum + " within AVG", sumType, "its argument");
         }
         return average;

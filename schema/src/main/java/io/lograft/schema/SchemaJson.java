@@ -7,6 +7,7 @@ import io.lograft.base.text.Values;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaMode;
 import io.lograft.proto.v1.SchemaType;
+import io.lograft.schema.model.JsonText;
 import io.lograft.schema.model.Limits;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -87,7 +88,7 @@ public final class SchemaJson {
                 .forEach(reference -> schema.addReferencesBuilder()
                         .setName(reference.path("name").asText())
                         .setSubject(reference.path("subject").asText())
-                        .setVersion(reference.path("version").asInt()));
+                        .setVersion(number(reference, "version")));
         return schema.build();
     }
 
@@ -104,6 +105,16 @@ public final class SchemaJson {
                         "the schema has " + field + ", which this registry neither stores nor enforces; remove it");
             }
         }
+    }
+
+    /** 0 if the field is absent. */
+    public static int number(JsonNode json, String field) {
+        JsonNode value = json.path(field);
+        if (value.asDouble() != value.asInt()) {
+            throw Limits.invalid("the " + field + " is " + JsonText.shown(value) + "; give a whole number of at most "
+                    + Integer.MAX_VALUE);
+        }
+        return value.asInt();
     }
 
     /** Whether it is absent, null, false, or holds only such values. */

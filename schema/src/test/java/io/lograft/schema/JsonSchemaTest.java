@@ -55,6 +55,10 @@ class JsonSchemaTest {
         assertEquals("{'pos':[1,2]}", roundTrip(pydantic, "{'pos':[1,2]}"));
         assertFails("field 'pos[1]'", () -> roundTrip(pydantic, "{'pos':[1,'a']}"));
         assertFails("field '[0]'", () -> roundTrip(json("{'items':[{'type':'number'}],'minContains':1}"), "['a']"));
+        Resolved mixed =
+                json("{'prefixItems':[{'$ref':'old.json'}]}", "old.json", "{'items':[{}],'additionalItems':false}");
+        assertEquals("[[1]]", roundTrip(mixed, "[[1]]"));
+        assertFails("field '[0]", () -> roundTrip(mixed, "[[1,2]]"));
     }
 
     @Test

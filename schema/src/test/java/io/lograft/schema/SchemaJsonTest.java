@@ -11,6 +11,14 @@ class SchemaJsonTest {
     }
 
     @Test
+    void aReferencesVersionDoesNotWrapAround() {
+        TestSchemas.assertFails(
+                "the version is 4294967297",
+                () -> SchemaJson.read(
+                        JsonText.record("{\"schema\":\"{}\",\"references\":[{\"version\":4294967297}]}")));
+    }
+
+    @Test
     void theVersionThatConfluentRecordsIsNoDataContract() {
         assertDoesNotThrow(() -> check("confluent:version"));
         TestSchemas.assertFails("has metadata", () -> check("owner"));

@@ -59,11 +59,7 @@ final class Document {
         this.others = others;
         this.root = read(source.text());
         identified.put(UNNAMED.toString(), root);
-        index(
-                root,
-                new Scope(
-                        UNNAMED,
-                        draftOf(root).orElse(impliesLatestDraft(root) ? SpecificationVersion.DRAFT_2020_12 : draft)));
+        index(root, new Scope(UNNAMED, draftOf(root).orElseGet(() -> impliedDraft(root, draft))));
     }
 
     static JsonNode read(String text) {
@@ -82,7 +78,7 @@ final class Document {
     }
 
     /** Pydantic and OpenAPI 3.1 write draft 2020-12 without saying so. Draft 7 would ignore what only the later drafts have. */
-    private static boolean impliesLatestDraft(JsonNode root) {
+    private static SpecificationVersion impliedDraft(JsonNode root, SpecificationVersion inherited) {
         boolean later = false;
         List<JsonNode> open = new ArrayList<>(List.of(root));
         while (!open.isEmpty()) {
@@ -90,14 +86,14 @@ final class Document {
             if (schema.path("items").isArray()
                     || schema.has("dependencies")
                     || schema.path("$id").asText().contains("#")) {
-                return false;
+                return inherited == SpecificationVersion.DRAFT_2020_12 ? SpecificationVersion.DRAFT_7 : inherited;
             }
             for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
                 later |= keyword.getKey().equals("prefixItems") || Node.SINCE_2019.contains(keyword.getKey());
                 Keywords.subschemas(keyword.getKey(), keyword.getValue()).forEach(open::add);
             }
         }
-        return later;
+        return later ? SpecificationVersion.DRAFT_2020_12 : inherited;
     }
 
     JsonNode root() {

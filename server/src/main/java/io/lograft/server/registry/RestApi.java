@@ -200,7 +200,7 @@ public final class RestApi {
 
     private CompletableFuture<ObjectNode> register() {
         JsonNode body = call.json();
-        int id = Math.max(0, body.path("id").asInt());
+        int id = Math.max(0, SchemaJson.number(body, "id"));
         return broker.call(
                         Rpc.REGISTER_SCHEMA,
                         RegisterSchemaRequest.newBuilder()
@@ -208,7 +208,7 @@ public final class RestApi {
                                 .setSchema(call.schema())
                                 .setNormalize(call.flag("normalize"))
                                 .setId(id)
-                                .setVersion(Math.max(0, body.path("version").asInt()))
+                                .setVersion(Math.max(0, SchemaJson.number(body, "version")))
                                 .setGuid(id > 0 ? body.path("guid").asText("") : "")
                                 .build())
                 .thenApply(RegisterSchemaResponse::getVersion)

@@ -81,6 +81,12 @@ class JsonSchemaTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"'multipleOf':1e1000000", "'minimum':-1e999", "'enum':[[1e999]]"})
+    void aNumberBeyondADoubleIsRefusedInANewSchema(String keyword) {
+        assertFails("use a smaller one", json("{'properties':{'a':{" + keyword + "}}}")::checkNew);
+    }
+
     @Test
     void noSchemaMakesValidationTakeLong() {
         Resolved doubling = json("{'type':'array','allOf':[{'items':{'$ref':'#'}},{'items':{'$ref':'#'}}]}");

@@ -78,7 +78,7 @@ final class YamlValue {
             throw new InvalidEntry(
                     where(file.name(), reader.getMark()),
                     "an escape is not a Unicode character; correct it, or use single quotes");
-        } catch (YAMLException malformed) {
+        } catch (IllegalArgumentException | YAMLException malformed) {
             throw new InvalidEntry(file.name(), "this is not valid YAML: " + malformed.getMessage());
         }
         return documents;

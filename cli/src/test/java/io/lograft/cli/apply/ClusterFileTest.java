@@ -122,6 +122,11 @@ final class ClusterFileTest {
     }
 
     @Test
+    void aTagWithAnEscapedSpaceIsRefused() {
+        assertRefused("!a%20", ": this is not valid YAML");
+    }
+
+    @Test
     void anEscapeBeyondUnicodeIsRefusedWithItsLine() {
         assertRefused("topics:\n- name: \"\\U8001F600\"", ", line 2: an escape is not a Unicode character");
     }

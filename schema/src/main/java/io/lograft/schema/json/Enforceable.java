@@ -31,6 +31,10 @@ final class Enforceable {
                 schema.target().ifPresent(open::add);
                 schema.json().forEachEntry((keyword, value) -> {
                     if (Keywords.asserts(keyword) && schema.has(keyword)) {
+                        if (!Keywords.holdsSchemas(keyword) && hasInfinity(value)) {
+                            throw Limits.invalid(
+                                    "a number in " + keyword + " exceeds " + Double.MAX_VALUE + "; use a smaller one");
+                        }
                         Keywords.subschemas(keyword, value).forEach(child -> open.add(schema.with(child)));
                     }
                 });
@@ -48,6 +52,11 @@ final class Enforceable {
                     "the $schema " + Values.shown(declared)
                             + " is not supported; name the draft 4, 6, 7, 2019-09 or 2020-12, as in http://json-schema.org/draft-07/schema#");
         }
+    }
+
+    private static boolean hasInfinity(JsonNode value) {
+        return (value.isDouble() && Double.isInfinite(value.doubleValue()))
+                || value.valueStream().anyMatch(Enforceable::hasInfinity);
     }
 
     private static void checkPatterns(Node schema) {

@@ -148,13 +148,14 @@ record StatementScenarios(SqlCluster cluster) {
         INSERT INTO bids VALUES ('x', 1), ('y', 1);
         INSERT INTO asks VALUES ('x', 2), ('y', 2);
         CREATE TABLE paired AS SELECT b.id, ask FROM bids b LEFT JOIN asks a ON b.id = a.id;
-        CREATE TABLE nested AS SELECT b.id, ask FROM (SELECT id FROM bids) b LEFT JOIN asks a ON b.id = a.id;
+        CREATE TABLE expiring WITH (retention_ms=86400000) AS SELECT b.id, ask FROM bids b LEFT JOIN asks a ON b.id = a.id;
         CREATE TABLE below AS SELECT b.id, ask FROM bids b JOIN asks a ON b.id = a.id WHERE bid < ask;
         CREATE TABLE asked AS SELECT id, bid FROM bids WHERE id IN (SELECT id FROM asks);
         """);
         cluster.awaitTexts("SELECT * FROM paired", "{'id':'x','ask':2}", "{'id':'y','ask':2}");
         cluster.awaitTexts("SELECT * FROM below", "{'id':'x','ask':2}", "{'id':'y','ask':2}");
         cluster.awaitTexts("SELECT * FROM asked", "{'id':'x','bid':1}", "{'id':'y','bid':1}");
+        cluster.awaitTexts("SELECT * FROM expiring", "{'id':'x','ask':2}", "{'id':'y','ask':2}");
         cluster.rows("INSERT INTO asks VALUES ('x', 0)");
         cluster.awaitTexts("SELECT * FROM paired", "{'id':'x','ask':0}", "{'id':'y','ask':2}");
         cluster.awaitTexts("SELECT * FROM below", "{'id':'y','ask':2}");
@@ -163,8 +164,8 @@ record StatementScenarios(SqlCluster cluster) {
         cluster.awaitTexts("SELECT * FROM asked", "{'id':'y','bid':1}");
         cluster.deleteKey("asks", "x");
         cluster.rows("INSERT INTO asks VALUES ('y', 7)");
-        cluster.awaitTexts("SELECT * FROM nested", "{'id':'x','ask':null}", "{'id':'y','ask':7}");
-        for (String sink : List.of("paired", "nested", "below", "asked")) {
+        cluster.awaitTexts("SELECT * FROM expiring", "{'id':'x','ask':null}", "{'id':'y','ask':7}");
+        for (String sink : List.of("paired", "expiring", "below", "asked")) {
             cluster.terminateQueryOf(sink);
         }
     }
@@ -191,7 +192,7 @@ record StatementScenarios(SqlCluster cluster) {
                 "visits v, tiers WHERE v.id = tiers.id",
                 "tiers JOIN visits v ON v.id = tiers.id")) {
             String error = cluster.error("SELECT tier FROM " + from);
-            assertTrue(error.contains("rows of tiers that are later"), error);
+            assertTrue(error.contains("rows of tiers that are later"), from + ": " + error);
         }
         cluster.awaitTexts(
                 "SET 'sql.join.rows' = 'current'; SELECT tier FROM visits JOIN tiers USING (id) WHERE t = 500",

@@ -40,7 +40,7 @@ public final class PlannerRules {
             streaming.addBefore(
                     FlinkStreamProgram.PHYSICAL_REWRITE(),
                     "old rows",
-                    (root, context) -> RetractingJoin.whereNeeded(root));
+                    (root, context) -> StreamPhysicalRetractingJoin.whereNeeded(root));
             calcite.replaceStreamProgram(
                             checked(streaming, FlinkStreamProgram.DEFAULT_REWRITE(), FlinkStreamProgram.LOGICAL()))
                     .replaceBatchProgram(checked(

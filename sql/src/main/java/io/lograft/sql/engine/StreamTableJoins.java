@@ -1,17 +1,21 @@
 package io.lograft.sql.engine;
 
 import io.lograft.sql.connector.RelationFactory;
+import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
+import java.util.List;
 import java.util.Optional;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
-import org.apache.calcite.rel.core.JoinInfo;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Snapshot;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.flink.table.planner.plan.nodes.calcite.WatermarkAssigner;
 import org.apache.flink.table.planner.plan.schema.TableSourceTable;
@@ -26,18 +30,24 @@ final class StreamTableJoins {
     static RelNode check(RelNode node) {
         node.getInputs().forEach(StreamTableJoins::check);
         if (node instanceof Join join && join.getJoinType().projectsRight()) {
-            JoinInfo keys = join.analyzeCondition();
-            check(join.getLeft(), join.getRight(), keys.rightSet());
-            check(join.getRight(), join.getLeft(), keys.leftSet());
+            ImmutableBitSet compared = RelOptUtil.InputFinder.bits(
+                    RelOptUtil.conjunctions(join.getCondition()).stream()
+                            .filter(condition -> condition.isA(SqlKind.EQUALS))
+                            .toList(),
+                    null);
+            int left = join.getLeft().getRowType().getFieldCount();
+            check(
+                    join.getLeft(),
+                    join.getRight(),
+                    compared.except(ImmutableBitSet.range(left)).shift(-left));
+            check(join.getRight(), join.getLeft(), compared.intersect(ImmutableBitSet.range(left)));
         }
         return node;
     }
 
-    private static void check(RelNode records, RelNode rows, ImmutableBitSet keys) {
-        Optional<Relation> table = table(rows);
-        if (table.isPresent()
-                && hasRecords(records)
-                && Boolean.TRUE.equals(rows.getCluster().getMetadataQuery().areColumnsUnique(rows, keys))) {
+    private static void check(RelNode records, RelNode rows, ImmutableBitSet compared) {
+        Optional<Relation> table = keyedBy(rows, compared);
+        if (table.isPresent() && hasRecords(records)) {
             String name = table.get().name();
             throw new SqlError(
                     "this join would match records with rows of " + name
@@ -47,11 +57,22 @@ final class StreamTableJoins {
         }
     }
 
-    /** Empty for a lookup, whose table is below a snapshot. */
-    private static Optional<Relation> table(RelNode node) {
-        return node instanceof Project || node instanceof Filter || node instanceof WatermarkAssigner
-                ? table(node.getInput(0))
-                : scanned(node).filter(Relation::table);
+    /** The table, if these fields are made from its whole key. Empty for a lookup, whose table is below a snapshot. */
+    private static Optional<Relation> keyedBy(RelNode node, ImmutableBitSet fields) {
+        if (node instanceof Project project) {
+            List<RexNode> expressions =
+                    fields.asList().stream().map(project.getProjects()::get).toList();
+            return keyedBy(project.getInput(), RelOptUtil.InputFinder.bits(expressions, null));
+        }
+        if (node instanceof Filter || node instanceof WatermarkAssigner) {
+            return keyedBy(node.getInput(0), fields);
+        }
+        List<String> names = fields.asList().stream()
+                .map(node.getRowType().getFieldNames()::get)
+                .toList();
+        return scanned(node)
+                .filter(relation -> relation.table()
+                        && relation.keys().stream().map(Column::name).allMatch(names::contains));
     }
 
     private static boolean hasRecords(RelNode node) {

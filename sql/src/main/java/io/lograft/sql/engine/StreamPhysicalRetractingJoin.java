@@ -15,19 +15,21 @@ import org.apache.flink.table.planner.utils.ShortcutUtils;
 /**
  * A join that gets the old row of each update. Without it, Flink keeps a pair that no longer meets the condition (FLINK-38579), and
  * miscounts a row's partners (FLINK-40681). The common outer join on a key needs none, because {@code OuterJoin} corrects its count.
+ * Flink describes a plan only if the names of its classes have this prefix.
  */
-final class RetractingJoin extends StreamPhysicalJoin {
-    private RetractingJoin(
+final class StreamPhysicalRetractingJoin extends StreamPhysicalJoin {
+    private StreamPhysicalRetractingJoin(
             Join model, RelTraitSet traits, RexNode condition, RelNode left, RelNode right, JoinRelType type) {
         super(model.getCluster(), traits, left, right, condition, type, model.getHints());
     }
 
     static RelNode whereNeeded(RelNode node) {
-        List<RelNode> inputs =
-                node.getInputs().stream().map(RetractingJoin::whereNeeded).toList();
+        List<RelNode> inputs = node.getInputs().stream()
+                .map(StreamPhysicalRetractingJoin::whereNeeded)
+                .toList();
         RelNode copy = inputs.equals(node.getInputs()) ? node : node.copy(node.getTraitSet(), inputs);
         return copy instanceof StreamPhysicalJoin join && needsOldRows(join)
-                ? new RetractingJoin(
+                ? new StreamPhysicalRetractingJoin(
                         join,
                         join.getTraitSet(),
                         join.getCondition(),
@@ -69,6 +71,6 @@ final class RetractingJoin extends StreamPhysicalJoin {
             RelNode right,
             JoinRelType type,
             boolean semiJoinDone) {
-        return new RetractingJoin(this, traits, condition, left, right, type);
+        return new StreamPhysicalRetractingJoin(this, traits, condition, left, right, type);
     }
 }

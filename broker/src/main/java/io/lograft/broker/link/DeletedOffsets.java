@@ -75,6 +75,7 @@ record DeletedOffsets(
         CopiedOffsetsRequest request = CopiedOffsetsRequest.newBuilder()
                 .setLink(link.name())
                 .setAfter(after)
+                .addAllPromoting(last ? topics : Set.of())
                 .build();
         return cluster.ask(broker, Rpc.COPIED_OFFSETS, request).thenCompose(page -> {
             if (page.hasError()) {

@@ -89,7 +89,7 @@ public final class Links {
                                 METADATA_WAIT_MS,
                                 node.loop(),
                                 reached -> reply.reply(links.progress(request.getLink()))));
-        OffsetReceiver offsets = new OffsetReceiver(cluster, groups);
+        OffsetReceiver offsets = new OffsetReceiver(cluster, groups, new PromotingTopics());
         nodePort.serve(
                 Rpc.MIRROR_OFFSETS,
                 (request, peer, loop, reply) -> node.loop()

@@ -19,6 +19,7 @@ import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.RecordIds;
+import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.internal.v1.CopiedGroup;
 import io.lograft.proto.internal.v1.CopiedOffsetsRequest;
 import io.lograft.proto.internal.v1.CopiedOffsetsResponse;
@@ -32,11 +33,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Stores and lists copied offsets in the groups that this broker coordinates. */
-record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
+record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator, PromotingTopics promoting) {
     private static final int PAGE_BYTES = 1 << 20;
     private static final int GROUPS_AT_ONCE = 100;
 
     CompletableFuture<CopiedOffsetsResponse> copied(CopiedOffsetsRequest request) {
+        promoting.add(request.getPromotingList(), cluster.nowMs());
         CopiedOffsetsResponse.Builder page = CopiedOffsetsResponse.newBuilder();
         Map<String, CopiedGroup> found = new TreeMap<>();
         AtomicInteger bytes = new AtomicInteger();
@@ -120,10 +122,17 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
         return new GroupOffset(id, offset.getOffset(), epoch, offset.getMetadata(), 0);
     }
 
+    private boolean isPromoting(TopicId id) {
+        TopicImage topic = cluster.image().topic(id);
+        return topic != null && promoting.contains(topic.name(), cluster.nowMs());
+    }
+
     /** A request that arrives after the promotion of its topic is dropped. */
     private CompletableFuture<Void> store(String group, boolean queue, List<GroupOffset> offsets, OffsetCopy copy) {
         LinksImage links = cluster.image().links();
         List<GroupOffset> wanted = offsets.stream()
+                .filter(offset ->
+                        copy != OffsetCopy.FOLLOW || !isPromoting(offset.id().topicId()))
                 .filter(offset -> {
                     TopicId topic = offset.id().topicId();
                     return !links.ownerOf(topic).isEmpty() || links.of(topic).getPromotedAtMs() == 0;

@@ -54,9 +54,10 @@ final class TextRules {
         Rule.put(rules, "REPLACE REGEXP_REPLACE", new Rule(3, 3, f -> f.sql(f.name + "(", texts(f), ")")));
         rules.put("CONCAT", new Rule(1, Rule.MANY, f -> concat(f, "CONCAT_WS('',")));
         rules.put("CONCAT_WS", new Rule(2, Rule.MANY, f -> concat(f, "CONCAT_WS(")));
-        rules.put(
-                "EXTRACTJSONFIELD",
-                new Rule(2, 2, f -> f.sql("COALESCE(JSON_VALUE(", f.args(), "), JSON_QUERY(", f.args(), "))")));
+        rules.put("EXTRACTJSONFIELD", new Rule(2, 2, f -> {
+            f.checkLiteral(1, TextRules::requireQuotedBlanks);
+            return f.sql("COALESCE(JSON_VALUE(", f.args(), "), JSON_QUERY(", f.args(), "))");
+        }));
         Rule.put(rules, "REGEXP_EXTRACT REGEXP_EXTRACT_ALL", new Rule(2, 3, TextRules::regexpExtract));
         rules.put("REGEXP_SPLIT_TO_ARRAY", new Rule(2, 2, f -> {
             f.checkLiteral(1, Pattern::compile);
@@ -115,5 +116,13 @@ final class TextRules {
                             + " takes the pattern first, and the text second; swap the arguments if the literal is the pattern");
         }
         return f.sql(f.name + "(", List.of(f.arg(1), f.arg(0), f.argOr(2, "0")), ")");
+    }
+
+    /** Flink gives NULL for a path that it cannot parse. */
+    private static String requireQuotedBlanks(String path) {
+        if (path.strip().replaceAll("\\[[^\\]]*+]", "").matches("[^.]*+\\.[^ ]*+ .*")) {
+            throw new IllegalArgumentException("a name with a space needs brackets, as in $[\"first name\"]");
+        }
+        return path;
     }
 }

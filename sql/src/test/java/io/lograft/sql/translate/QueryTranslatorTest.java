@@ -80,6 +80,7 @@ final class QueryTranslatorTest {
             CLIENT | SELECT LATEST_BY_OFFSET(v) FROM misspelt                             | 'misspelt' not found
             CLIENT | SELECT COUNT(*) FROM s WINDOW TUMBLING (SIZE 2 HOURS, RETENTION 1 HOUR) | RETENTION must be at least
         CLIENT | SELECT TIMESTAMPTOSTRING(v, 'ffff') FROM s                           | Unknown pattern letter
+        CLIENT | SELECT EXTRACTJSONFIELD(k, '$.first name') FROM s                    | needs brackets
         """)
     void whatCannotKeepItsMeaningIsRefused(Target target, String query, String reason) {
         String message =

@@ -3,9 +3,11 @@ package io.lograft.broker;
 import com.google.protobuf.Message;
 import io.lograft.base.CallReply;
 import io.lograft.base.CallType;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.NetServer;
 import io.lograft.base.Timer;
+import io.lograft.base.TopicId;
 import io.lograft.broker.access.AccessChanges;
 import io.lograft.broker.admin.AdminCalls;
 import io.lograft.broker.admin.BrokerCalls;
@@ -34,12 +36,18 @@ import io.lograft.broker.schema.SchemaResources;
 import io.lograft.broker.tier.Tiers;
 import io.lograft.broker.transaction.TransactionApi;
 import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.proto.internal.v1.StateReservation;
+import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.Error;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -172,6 +180,29 @@ public final class BrokerApi {
     /** Counts a request to the gateway against the caller's quota; null if it may run. Leaders authorize what the gateway forwards. */
     public @Nullable Refusal admitToGateway(Caller caller, RequestKind kind, long publishedBytes, EventLoop loop) {
         return chain.admit(caller, kind, List.of(), publishedBytes, loop).refusal();
+    }
+
+    /**
+     * Reserves a producer's state for one request of the gateway. Calls back on the loop, with the default error if the request may
+     * be written. A caller without the right to write reserves nothing, so that it cannot stop another's producer.
+     */
+    public void reserveState(Caller caller, StateReservation reservation, EventLoop loop, Consumer<Error> then) {
+        if (view.image().level().number() < FeatureLevel.STATE_RESERVATIONS) {
+            then.accept(Error.getDefaultInstance());
+            return;
+        }
+        TopicId topic = TopicId.fromBytes(reservation.getTopicId().toByteArray());
+        Refusal denied = view.image().topic(topic) == null
+                ? new Refusal(ErrorCode.NOT_READY, "the topic is not in this node's metadata; retry")
+                : authorize(caller, RequestKind.PRODUCE, new Resource.TopicById(topic));
+        if (denied != null) {
+            then.accept(TransactionResponses.refused(denied.code(), denied.message())
+                    .getError());
+            return;
+        }
+        TransactionStep step =
+                TransactionStep.newBuilder().setReserve(reservation).build();
+        transactions.traffic().send(step, loop, response -> then.accept(response.getError()));
     }
 
     public Quotas quotas() {

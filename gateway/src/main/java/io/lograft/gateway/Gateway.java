@@ -63,8 +63,11 @@ public final class Gateway {
 
     /** Registers with the client port. */
     public void serve(
-            NetServer port, CallAcceptor<InitProducerRequest, InitProducerResponse> producerIds, SchemaCheck schemas) {
-        serve(port, Rpc.PUBLISH, new PublishService(this, schemas));
+            NetServer port,
+            CallAcceptor<InitProducerRequest, InitProducerResponse> producerIds,
+            SchemaCheck schemas,
+            StateReservations reservations) {
+        serve(port, Rpc.PUBLISH, new PublishService(this, schemas, reservations));
         serve(port, Rpc.PUBLISH_STREAM, new PublishStreamService(this));
         serve(port, Rpc.SUBSCRIBE, new SubscribeService(this));
         serve(port, Rpc.RECEIVE, (link, peer, loop) -> new ReceiveStream(this, of(loop, peer), link, peer.address()));

@@ -3,6 +3,7 @@ package io.lograft.gateway;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.Peer;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
@@ -10,15 +11,21 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.Failures;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TopicView;
+import io.lograft.metadata.op.InternalTopics;
 import io.lograft.metadata.op.SchemaConfigs;
+import io.lograft.proto.internal.v1.StateReservation;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import java.util.List;
 
 /** One publish, from its arrival to its answer. Owned by its caller's loop. */
 final class PublishCall implements TopicDirectory.Found {
+    private static final long RESERVE_BACKOFF_MS = 50;
+
     private final Gateway gateway;
     private final SchemaCheck schemas;
+    private final StateReservations reservations;
+    private final Peer caller;
     private final LoopGateway here;
     private final PublishRequest request;
     private final CallReply<PublishResponse> reply;
@@ -32,11 +39,15 @@ final class PublishCall implements TopicDirectory.Found {
     PublishCall(
             Gateway gateway,
             SchemaCheck schemas,
+            StateReservations reservations,
+            Peer caller,
             LoopGateway here,
             PublishRequest request,
             CallReply<PublishResponse> reply) {
         this.gateway = gateway;
         this.schemas = schemas;
+        this.reservations = reservations;
+        this.caller = caller;
         this.here = here;
         this.request = request;
         this.reply = reply;
@@ -103,6 +114,33 @@ final class PublishCall implements TopicDirectory.Found {
             refuse();
             return;
         }
+        if (topic.partitions().size() == 1) {
+            write(topic); // Its only log has seen every use of the state.
+        } else {
+            reserve(topic, plan.reservation());
+        }
+    }
+
+    private void reserve(TopicView topic, StateReservation reservation) {
+        reservations.reserve(caller, reservation, here.loop(), refusal -> {
+            ErrorCode code = Failures.code(refusal);
+            if (code == ErrorCode.NONE) {
+                write(topic);
+            } else if (!code.retriable()) {
+                statuses.failRest(Failures.of(refusal));
+            } else if (leftMs() > RESERVE_BACKOFF_MS && !gateway.work().isStopping()) {
+                here.loop().schedule(RESERVE_BACKOFF_MS, () -> reserve(topic, reservation));
+            } else {
+                statuses.failRest(new LograftException(
+                        ErrorCode.NOT_READY,
+                        "this attempt wrote no records, because the producer's state could not be reserved in "
+                                + InternalTopics.TRANSACTION_STATE + " (" + refusal.getMessage()
+                                + "); repeat the same request"));
+            }
+        });
+    }
+
+    private void write(TopicView topic) {
         List<SequencedPlan.Batch> batches = plan.batches();
         if (batches.size() == 1) {
             send(topic, batches);

@@ -12,8 +12,10 @@ import io.lograft.proto.v1.PublishResponse;
 final class PublishService implements CallAcceptor<PublishRequest, PublishResponse> {
     private final Gateway gateway;
     private final SchemaCheck schemas;
+    private final StateReservations reservations;
 
-    PublishService(Gateway gateway, SchemaCheck schemas) {
+    PublishService(Gateway gateway, SchemaCheck schemas, StateReservations reservations) {
+        this.reservations = reservations;
         this.schemas = schemas;
         this.gateway = gateway;
     }
@@ -25,7 +27,7 @@ final class PublishService implements CallAcceptor<PublishRequest, PublishRespon
             reply.fail(ErrorCode.INVALID_REQUEST, malformed);
             return;
         }
-        new PublishCall(gateway, schemas, gateway.of(loop, peer), request, reply).start();
+        new PublishCall(gateway, schemas, reservations, peer, gateway.of(loop, peer), request, reply).start();
     }
 
     private static String malformed(PublishRequest request) {

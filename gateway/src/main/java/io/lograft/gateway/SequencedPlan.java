@@ -8,6 +8,7 @@ import io.lograft.client.core.TopicView;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.internal.v1.StateReservation;
 import io.lograft.proto.v1.PartitionSequence;
 import io.lograft.proto.v1.ProducerState;
 import io.lograft.proto.v1.PublishRecord;
@@ -163,12 +164,30 @@ final class SequencedPlan {
     /** Records without a key go to one partition together, to another with each state. */
     private int keylessPartition() {
         ProducerState state = request.getProducer();
-        long written = sequences.values().stream().mapToLong(Integer::longValue).sum();
         byte[] seed = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(state.getProducerId())
-                .putLong(written + state.getProducerEpoch())
+                .putLong(written() + state.getProducerEpoch())
                 .array();
         return Murmur2.partition(seed, state.getPartitionCount());
+    }
+
+    private long written() {
+        return sequences.values().stream().mapToLong(Integer::longValue).sum();
+    }
+
+    /** The same for all attempts of a request, whatever their timeouts. */
+    StateReservation reservation() {
+        ProducerState state = request.getProducer();
+        byte[] digest = Digests.sha256(PublishRequest.newBuilder()
+                .addAllRecords(request.getRecordsList())
+                .build());
+        return StateReservation.newBuilder()
+                .setProducerId(state.getProducerId())
+                .setProducerEpoch(state.getProducerEpoch())
+                .setTopicId(state.getTopicId())
+                .setPosition((int) (written() & Integer.MAX_VALUE))
+                .setDigest(ByteBuffer.wrap(digest).getLong())
+                .build();
     }
 
     private LograftException tooMuch(int partition) {

@@ -17,12 +17,7 @@ import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.TopicRecords;
 import io.lograft.proto.v1.TransactionalProducer;
 import io.lograft.proto.v1.TransactionalProducerState;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -103,16 +98,8 @@ final class TransactionPlan {
 
     /** The same for all attempts of a request, whatever their timeouts. */
     ByteString digest() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            request.toBuilder()
-                    .clearTimeoutMs()
-                    .build()
-                    .writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return ByteString.copyFrom(digest.digest(), 0, DIGEST_BYTES);
-        } catch (IOException | NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return ByteString.copyFrom(
+                Digests.sha256(request.toBuilder().clearTimeoutMs().build()), 0, DIGEST_BYTES);
     }
 
     List<String> topicNames() {

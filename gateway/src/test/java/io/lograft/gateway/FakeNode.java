@@ -98,7 +98,8 @@ final class FakeNode implements RequestListener {
                 (request, peer, on, reply) -> reply.reply(InitProducerResponse.newBuilder()
                         .setProducerId(bench.nextProducerId())
                         .build()),
-                (topic, batch, on, then) -> then.accept(SchemaValidation.ACCEPTED));
+                (topic, batch, on, then) -> then.accept(SchemaValidation.ACCEPTED),
+                (peer, reservation, on, then) -> then.accept(bench.reserve()));
         outside.start();
     }
 

@@ -20,6 +20,7 @@ import io.lograft.base.sim.SimScheduler;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.Broker;
+import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.Partition;
 import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.Topic;
@@ -43,6 +44,7 @@ final class GatewayBench {
     private final Map<TopicIdPartition, FakePartition> partitions = new LinkedHashMap<>();
     private final Map<FakePartition, Integer> answersToLose = new LinkedHashMap<>();
     boolean swallowsAnswers;
+    ErrorCode coordinatorError = ErrorCode.NONE;
     boolean swallowsMetadata;
     private long version = 1;
     private long producerIds = 100;
@@ -142,6 +144,12 @@ final class GatewayBench {
         int left = answersToLose.getOrDefault(partition, 0);
         answersToLose.put(partition, Math.max(0, left - 1));
         return left > 0;
+    }
+
+    Error reserve() {
+        return coordinatorError == ErrorCode.NONE
+                ? Error.getDefaultInstance()
+                : Errors.of(coordinatorError, "the coordinator refuses");
     }
 
     long nextProducerId() {

@@ -298,6 +298,42 @@ class PublishTest {
         bench.settle();
     }
 
+    @Test
+    void aRequestWaitsForTheReservationOfItsStateAndWritesNothingWithoutIt() {
+        PublishRequest request = withProducer(open(1), "a");
+        bench.coordinatorError = ErrorCode.OUT_OF_ORDER_SEQUENCE;
+        assertEquals(List.of(ErrorCode.OUT_OF_ORDER_SEQUENCE), codes(publish(1, request)));
+        bench.coordinatorError = ErrorCode.NO_LEADER;
+        assertEquals(
+                List.of(ErrorCode.NOT_READY),
+                codes(publish(1, request.toBuilder().setTimeoutMs(1_025).build())));
+        assertEquals(0, bench.node(1).gateway.openWork());
+
+        GatewayBench.Answer<PublishResponse> held = bench.begin(1, Rpc.PUBLISH, request);
+        bench.settle();
+        assertEquals(List.of(), bench.values(topic));
+        bench.coordinatorError = ErrorCode.NONE;
+        bench.scheduler.runUntil(held::isDone, 60_000);
+        assertEquals(List.of(ErrorCode.NONE), codes(held.reply));
+        assertEquals(List.of("a"), bench.values(topic));
+    }
+
+    @Test
+    void aTopicWithOnePartitionNeedsNoCoordinator() {
+        bench.createTopic("single", 1);
+        bench.coordinatorError = ErrorCode.NO_LEADER;
+        ProducerState state = bench.call(
+                        1,
+                        Rpc.OPEN_PRODUCER,
+                        OpenProducerRequest.newBuilder().setTopic("single").build())
+                .getProducer();
+        assertEquals(
+                List.of(ErrorCode.NONE),
+                codes(publish(
+                        1,
+                        withProducer(state, "a").toBuilder().setTopic("single").build())));
+    }
+
     private ProducerState open(int node) {
         return bench.call(
                         node,

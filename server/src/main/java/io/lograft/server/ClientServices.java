@@ -66,7 +66,8 @@ final class ClientServices {
                 .serve(
                         frontEnd.withQuotas(port),
                         frontEnd.acceptor(Rpc.INIT_PRODUCER),
-                        broker.partitions().schemas()::check);
+                        broker.partitions().schemas()::check,
+                        frontEnd::reserveState);
     }
 
     Backend forConsole() {

@@ -3,6 +3,7 @@ package io.lograft.broker.transaction;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.transaction.ReservationSlots;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
@@ -19,6 +20,9 @@ record StepTarget(
             case END -> transaction(step.getEnd().getProducer().getTransactionalId());
             case ABORT -> transaction(step.getAbort());
             case DESCRIBE, STEP_NOT_SET -> transaction(step.getDescribe());
+            case RESERVE ->
+                transaction(
+                        Integer.toString(ReservationSlots.of(step.getReserve().getProducerId())));
             case OFFSETS ->
                 new StepTarget(
                         GroupCoordinator.TOPIC, step.getOffsets().getRequest().getGroup(), null);

@@ -58,17 +58,18 @@ class StubPublishTest extends TransactionFixture {
         PublishResponse written = publish(0, state, order);
         assertTrue(written.hasProducer(), written::toString);
 
-        int leader =
-                cluster.admin().describeTopic(topic).join().partitions().get(0).leader();
         for (int node = 0; node < channels.size(); node++) {
             assertOnlyARetryPasses(node, state, order, written);
         }
-        cluster.stopBroker(leader);
-        try {
-            assertOnlyARetryPasses(leader % channels.size(), state, order, written);
-        } finally {
-            cluster.startBroker(leader);
-            channels.get(leader - 1).resetConnectBackoff();
+        // One of them is the partition's leader, and one the coordinator.
+        for (int broker = 1; broker <= channels.size(); broker++) {
+            cluster.stopBroker(broker);
+            try {
+                assertOnlyARetryPasses(broker % channels.size(), state, order, written);
+            } finally {
+                cluster.startBroker(broker);
+                channels.get(broker - 1).resetConnectBackoff();
+            }
         }
         assertEquals(List.of("order"), read(topic, readCommitted()));
     }
@@ -82,6 +83,11 @@ class StubPublishTest extends TransactionFixture {
                 order.clone().setTimestampMs(order.getTimestampMs() + 1))) {
             assertRefused(publish(node, state, other), ERROR_CODE_OUT_OF_ORDER_SEQUENCE);
         }
+        assertRefused(publish(node, state, record(1, "elsewhere")), ERROR_CODE_OUT_OF_ORDER_SEQUENCE);
+        assertRefused(
+                publish(node, state, order, record(1, "more")),
+                ERROR_CODE_OUT_OF_ORDER_SEQUENCE,
+                ERROR_CODE_OUT_OF_ORDER_SEQUENCE);
         assertEquals(written, publish(node, state, order));
     }
 
@@ -91,7 +97,8 @@ class StubPublishTest extends TransactionFixture {
         ProducerState next = publish(0, state, record(0, "first")).getProducer();
         assertTrue(publish(0, next, record(0, "second")).hasProducer());
         cluster.admin().deleteRecords(first, 1).join();
-        assertRefused(publish(1, state, record(0, "other")), ERROR_CODE_DUPLICATE_SEQUENCE);
+        assertRefused(publish(1, state, record(0, "first")), ERROR_CODE_DUPLICATE_SEQUENCE);
+        assertRefused(publish(1, state, record(0, "other")), ERROR_CODE_OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test

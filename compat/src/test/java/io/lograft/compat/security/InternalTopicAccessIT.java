@@ -2,6 +2,7 @@ package io.lograft.compat.security;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.compat.Requests;
 import io.lograft.compat.WireClient;
@@ -31,6 +32,29 @@ class InternalTopicAccessIT {
 
             cluster.grant("monitor", "Read topic __consumer_offsets");
             await().atMost(Duration.ofMinutes(1)).until(() -> fetch(monitor) == Errors.NONE);
+        }
+    }
+
+    @Test
+    void reservingAProducersStateNeedsWriteOnItsTopicAndNothingElse(@TempDir Path directory) throws Exception {
+        try (SecureCluster cluster = new SecureCluster(1, directory);
+                GrpcProbe writer = new GrpcProbe(cluster.nodes.bootstrapServers(), cluster.withCertificate("writer"));
+                GrpcProbe reader = new GrpcProbe(cluster.nodes.bootstrapServers(), cluster.withCertificate("reader"))) {
+            cluster.nodes.createTopic("orders", 2);
+            cluster.grant("writer", "Write topic orders");
+            cluster.grant("reader", "Read topic orders");
+            String request = call(writer, "OpenProducer", "topic: 'orders'") + " topic: 'orders' records ";
+
+            String denied = call(reader, "Publish", request + "{ value: 'of the reader' }");
+            assertTrue(GrpcProbe.isDenial(denied), denied);
+            String written = call(writer, "Publish", request + "{ value: 'of the writer' }");
+            assertTrue(written.contains("sequence: 1"), written);
+        }
+    }
+
+    private static String call(GrpcProbe caller, String method, String request) throws Exception {
+        try (var call = caller.start("MessagingService/" + method, request)) {
+            return call.next(answer -> true);
         }
     }
 

@@ -13,6 +13,7 @@ import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.coordinator.StateRecord;
+import io.lograft.proto.internal.v1.StateReservation;
 import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
 import java.util.ArrayDeque;
@@ -91,7 +92,26 @@ final class TransactionShard implements ShardHost.Tenant {
     }
 
     void run(String id, TransactionStep step, Consumer<TransactionResponse> reply) {
-        change(id, (known, spareId) -> confirmed(known, step, decide(id, known, step, spareId)), reply);
+        if (step.hasReserve()) {
+            reserve(step.getReserve(), reply);
+        } else {
+            change(id, (known, spareId) -> confirmed(known, step, decide(id, known, step, spareId)), reply);
+        }
+    }
+
+    /** An answer without a write rests on a committed reservation, so it is also true from a deposed coordinator. */
+    private void reserve(StateReservation reservation, Consumer<TransactionResponse> reply) {
+        shard.submit((image, nowMs) -> ReserveState.decide(image, reservation), new GroupReply<TransactionResponse>() {
+            @Override
+            public void onReply(TransactionResponse response) {
+                reply.accept(response);
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint leader) {
+                reply.accept(TransactionResponses.refused(error, message));
+            }
+        });
     }
 
     /**

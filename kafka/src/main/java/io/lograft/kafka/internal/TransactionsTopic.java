@@ -8,6 +8,7 @@ import static org.apache.kafka.common.protocol.types.Type.STRING;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.lograft.base.TopicId;
+import io.lograft.dataplane.api.transaction.ReservationSlots;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.transaction.v1.TransactionRecord;
@@ -32,8 +33,11 @@ public record TransactionsTopic(ClusterImage image) implements RecordTranslation
             TransactionState.TRANSACTION_STATE_COMPLETE_ABORT);
 
     @Override
-    public SimpleRecord translate(long timestampMs, byte[] key, byte @Nullable [] value)
+    public @Nullable SimpleRecord translate(long timestampMs, byte[] key, byte @Nullable [] value)
             throws InvalidProtocolBufferException {
+        if (ReservationSlots.isKey(key)) {
+            return null;
+        }
         return new SimpleRecord(
                 timestampMs,
                 new Fields(0)

@@ -1,8 +1,11 @@
 package io.lograft.kafka.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.lograft.dataplane.api.transaction.ReservationSlots;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.group.v1.GroupRecord;
 import io.lograft.proto.group.v1.GroupRecordKey;
@@ -30,5 +33,10 @@ class InternalBatchesTest {
         batches.endBefore("b");
 
         assertEquals(2, batches.translate(SimpleRecord::new, 1_024).nextOffset());
+    }
+
+    @Test
+    void kafkaHasNoRecordForAProducersReservations() throws Exception {
+        assertNull(new TransactionsTopic(ClusterImage.EMPTY).translate(0, ReservationSlots.key(7), new byte[0]));
     }
 }

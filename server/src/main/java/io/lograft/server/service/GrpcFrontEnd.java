@@ -14,7 +14,10 @@ import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Pacer;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.StateReservation;
+import io.lograft.proto.v1.Error;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Registers the broker's API with a gRPC port. Thread-safe. */
@@ -60,6 +63,11 @@ public final class GrpcFrontEnd {
             PacedReply<P> paced = new PacedReply<>(reply, loop, broker.memory().connections());
             broker.call(caller(peer, paced), type, message, loop, paced);
         };
+    }
+
+    /** The gateway's {@link BrokerApi#reserveState}. */
+    public void reserveState(Peer peer, StateReservation reservation, EventLoop loop, Consumer<Error> then) {
+        broker.reserveState(caller(peer, Pacer.NONE), reservation, loop, then);
     }
 
     /** The port, for the gateway to register with. */

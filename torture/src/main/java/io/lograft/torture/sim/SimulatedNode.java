@@ -320,7 +320,8 @@ final class SimulatedNode {
                     .serve(
                             clientPort,
                             frontEnd.acceptor(Rpc.INIT_PRODUCER),
-                            broker.partitions().schemas()::check);
+                            broker.partitions().schemas()::check,
+                            frontEnd::reserveState);
         }
         AcceptedConnection.serve(
                 clientPort, new KafkaFrontEnd(broker, id, Listener.DEFAULT, (api, latencyNs, error) -> {}));

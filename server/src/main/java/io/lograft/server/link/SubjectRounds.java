@@ -82,14 +82,32 @@ final class SubjectRounds {
         missed = absent;
     }
 
-    /** Compares every version in the subjects of these topics, and each other subject that is not known to be here. Follows no removal. */
+    /** Compares every version in the subjects of these topics, and each other subject that is not known to be here. */
     void complete(SourceRegistry source, LinkedSubjects local, Set<String> topics) {
         Predicate<String> promoted = name -> topics.contains(Subjects.topic(name));
         Set<String> names = subjects(source, local, promoted);
         Set<String> unchanged = unchanged(source, local);
         names.stream().limit(SUBJECTS_IN_TURN).forEach(unchanged::remove);
         names.removeIf(name -> unchanged.contains(name) && !promoted.test(name));
-        report(new SubjectCopy(source, registry, local, readers).follow(names, 0, promoted));
+        SubjectCopy copy = new SubjectCopy(source, registry, local, readers);
+        report(copy.follow(names, 0, promoted));
+        copy.absent()
+                .filter(version -> promoted.test(version.getSubject()))
+                .findFirst()
+                .filter(version -> !source.subjects().isEmpty())
+                .ifPresent(version -> {
+                    throw undecided(version);
+                });
+    }
+
+    /** One look cannot tell a removal from a node that lags, and after the promotion no round would correct a wrong guess. */
+    private static LograftException undecided(StoredVersion version) {
+        return new LograftException(
+                ErrorCode.LINK_REFUSED,
+                "version " + version.getVersion() + " of subject " + Values.shown(version.getSubject())
+                        + " is live here, but the source no longer shows it; if it was removed there, delete it here"
+                        + " with `lograft schema delete SUBJECT --version " + version.getVersion()
+                        + "`, or wait until the link has done so; then promote again");
     }
 
     /** Changes nothing. */

@@ -150,7 +150,8 @@ final class SubjectRoundsTest {
     void aLaggingNodeDeletesNothing() {
         fill(0, 1, 2);
         round();
-        for (Runnable comparison : List.<Runnable>of(this::round, this::round, () -> promote("t0"))) {
+        for (Runnable comparison : List.<Runnable>of(
+                this::round, this::round, () -> assertThrows(LograftException.class, () -> promote("t0")))) {
             source.listOnce(1);
             source.listOnce(1);
             comparison.run();
@@ -167,6 +168,21 @@ final class SubjectRoundsTest {
         source.listOnce(1);
         round();
         assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void aVanishedVersionRefusesThePromotionOfItsTopicUntilItIsDeletedHere() {
+        fill(0, 2, 2);
+        round();
+        source.remove("t0-value", 2, true);
+        promote("t1");
+        LograftException refused = assertThrows(LograftException.class, () -> promote("t0"));
+        assertTrue(
+                refused.getMessage().startsWith("version 2 of subject 't0-value' is live here"), refused::getMessage);
+        round();
+        round();
+        promote("t0");
+        assertTrue(copy.all().contains("t0-value 2 0.1 deleted"), copy.all()::toString);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.lograft.metadata.image.SchemaImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.SchemaConfigs;
 import io.lograft.metadata.op.SchemaConfigs.Naming;
+import io.lograft.proto.ValidationLevel;
 import io.lograft.proto.batch.RecordPart;
 import io.lograft.proto.metadata.v1.StoredSchema;
 import io.lograft.proto.metadata.v1.StoredVersion;
@@ -35,7 +36,7 @@ final class PartCheck {
     PartCheck(SchemaConfigs.Side side, TopicImage topic, SchemaImage image, ParsedSchemas parsed, int recordBytesMax) {
         this.side = side;
         this.topic = topic.name();
-        this.content = side.validation(topic.configs()) == SchemaConfigs.Validation.CONTENT;
+        this.content = side.validation(topic.configs()) == ValidationLevel.CONTENT;
         this.naming = side.naming(topic.configs());
         this.image = image;
         this.parsed = parsed;
@@ -54,7 +55,7 @@ final class PartCheck {
 
     /** Whether the topic's check of this side is too slow for a data loop. */
     static boolean parses(SchemaConfigs.Side side, TopicImage topic) {
-        return side.validation(topic.configs()) == SchemaConfigs.Validation.CONTENT
+        return side.validation(topic.configs()) == ValidationLevel.CONTENT
                 || side.naming(topic.configs()) != Naming.TOPIC;
     }
 

@@ -10,7 +10,7 @@ import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.SchemaConfigs;
-import io.lograft.metadata.op.SchemaConfigs.Validation;
+import io.lograft.proto.ValidationLevel;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordScanner;
@@ -103,7 +103,7 @@ public final class SchemaValidation {
             return;
         }
         List<SchemaConfigs.Side> sides = Stream.of(SchemaConfigs.KEY, SchemaConfigs.VALUE)
-                .filter(side -> side.validation(topic.configs()) != Validation.NONE)
+                .filter(side -> side.validation(topic.configs()) != ValidationLevel.NONE)
                 .toList();
         Function<Runnable, Runnable> work = checkpoint -> {
             BatchSchemas check = new BatchSchemas(

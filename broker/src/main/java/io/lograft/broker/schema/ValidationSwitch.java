@@ -12,9 +12,9 @@ import io.lograft.metadata.image.SchemaImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.SchemaConfigs;
 import io.lograft.metadata.op.SchemaConfigs.Naming;
-import io.lograft.metadata.op.SchemaConfigs.Validation;
 import io.lograft.metadata.schema.Subjects;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.ValidationLevel;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.CreateTopicRequest;
@@ -83,8 +83,8 @@ record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads thr
         Map<String, String> after = new HashMap<>(before);
         set.forEach((key, value) -> after.put(key, Values.strip(value)));
         return Stream.of(SchemaConfigs.KEY, SchemaConfigs.VALUE)
-                .filter(side -> side.validation(before) != Validation.CONTENT
-                        && side.validation(after) == Validation.CONTENT
+                .filter(side -> side.validation(before) != ValidationLevel.CONTENT
+                        && side.validation(after) == ValidationLevel.CONTENT
                         && side.naming(after) == Naming.TOPIC)
                 .map(side -> name + "-" + side.name())
                 .filter(subject -> !image.schemas().versions(subject).isEmpty())
@@ -97,7 +97,7 @@ record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads thr
         if (topic != null
                 && Stream.of(SchemaConfigs.KEY, SchemaConfigs.VALUE)
                         .anyMatch(side -> subject.equals(topic.name() + "-" + side.name())
-                                && side.validation(topic.configs()) == Validation.CONTENT)) {
+                                && side.validation(topic.configs()) == ValidationLevel.CONTENT)) {
             schema.parsed().checkEnforceable();
         }
     }

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.cli.common.Connection;
 import io.lograft.client.SchemaAdmin;
 import io.lograft.client.TopicDescription;
+import io.lograft.proto.ValidationLevel;
 import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
 import io.lograft.proto.v1.ListSchemaVersionsRequest;
 import io.lograft.proto.v1.SchemaSettings;
@@ -77,11 +78,11 @@ record RegistryContents(
     private static Stream<String> validated(TopicDescription topic) {
         Map<String, String> configs = new HashMap<>(topic.inheritedConfigs());
         configs.putAll(topic.configs());
-        return Stream.of("key", "value")
-                .filter(side -> !configs.getOrDefault(side + ".schema.validation", "none")
-                                .equals("none")
-                        || Boolean.parseBoolean(configs.get("confluent." + side + ".schema.validation")))
-                .map(side -> topic.name() + "-" + side);
+        return Map.of("-key", ValidationLevel.ofKeys(configs), "-value", ValidationLevel.ofValues(configs))
+                .entrySet()
+                .stream()
+                .filter(side -> side.getValue() != ValidationLevel.NONE)
+                .map(side -> topic.name() + side.getKey());
     }
 
     private static List<String> withSettings(SchemaAdmin schemas) {

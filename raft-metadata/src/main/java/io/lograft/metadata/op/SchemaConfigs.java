@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.proto.ValidationLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,13 +25,6 @@ public final class SchemaConfigs {
             new ConfigType.Whole(1 << 20, 128 << 20, false),
             "Maximum size of the schema registry, which every node keeps in its heap."));
 
-    /** What a broker checks in a key or a value. */
-    public enum Validation {
-        NONE,
-        ID,
-        CONTENT
-    }
-
     /** What names the subject of a record. */
     public enum Naming {
         TOPIC,
@@ -48,12 +42,8 @@ public final class SchemaConfigs {
                     "confluent." + name + ".subject.name.strategy");
         }
 
-        public Validation validation(Map<String, String> configs) {
-            return switch (configs.getOrDefault(levelKey, "none")) {
-                case "content" -> Validation.CONTENT;
-                case "id" -> Validation.ID;
-                default -> Boolean.parseBoolean(configs.get(confluentKey)) ? Validation.ID : Validation.NONE;
-            };
+        public ValidationLevel validation(Map<String, String> configs) {
+            return name.equals("key") ? ValidationLevel.ofKeys(configs) : ValidationLevel.ofValues(configs);
         }
 
         public Naming naming(Map<String, String> configs) {
@@ -87,7 +77,7 @@ public final class SchemaConfigs {
     private SchemaConfigs() {}
 
     public static boolean isValidated(Map<String, String> configs) {
-        return KEY.validation(configs) != Validation.NONE || VALUE.validation(configs) != Validation.NONE;
+        return KEY.validation(configs) != ValidationLevel.NONE || VALUE.validation(configs) != ValidationLevel.NONE;
     }
 
     public static long bytesMax(ClusterImage image) {

@@ -17,6 +17,15 @@ public interface ObjectStore {
     /** An object, and what {@link #replace} needs in order to overwrite it. */
     record Versioned(ByteBuffer content, String version) {}
 
+    /** The object ends within the requested range. Unlike a broken download, that stays so. */
+    final class TooShort extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public TooShort() {
+            super("the object ends before the requested bytes");
+        }
+    }
+
     /** Fails for an object with more than {@code bytesMax}. */
     Optional<Versioned> get(String key, int bytesMax) throws IOException;
 

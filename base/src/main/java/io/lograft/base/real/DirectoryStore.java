@@ -97,7 +97,7 @@ public final class DirectoryStore implements ObjectStore {
         while (content.position() < length) {
             content.limit(Math.min(length, content.position() + WRITE_BYTES));
             if (file.read(content, position + content.position()) < 0) {
-                throw new IOException("the object ends before byte " + (position + length));
+                throw new TooShort();
             }
         }
         return content.flip();

@@ -7,6 +7,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.base.text.Values;
 import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.tier.Bucket;
+import io.lograft.dataplane.tier.Inspection;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.dataplane.tier.UnusableObject;
 import io.lograft.metadata.image.PartitionImage;
@@ -195,7 +196,7 @@ final class RestoreStep {
         PartitionObjects from = source.objects(id);
         PartitionObjects own = new PartitionObjects(cluster.bucket(), id);
         if (dryRun) {
-            return source.manifest(id).thenAccept(manifest -> onCopied(id, manifest, manifest.getEndOffset()));
+            return inspect(from);
         }
         if (cursor.hasManifest() && cursor.getOffset() < cursor.getManifest().getEndOffset()) {
             return own.copySome(from, cursor.getManifest(), cursor.getOffset()).thenAccept(cursor::setOffset);
@@ -211,6 +212,27 @@ final class RestoreStep {
                             .thenRun(() -> onCopied(id, manifest, manifest.getEndOffset()))
                     : source.manifest(id)
                             .thenAccept(found -> cursor.setManifest(found).setOffset(found.getStartOffset()));
+        });
+    }
+
+    /** Fails as the copy would for a missing object. A damaged one shows only when it is read. */
+    private CompletableFuture<Void> inspect(PartitionObjects from) {
+        if (!cursor.hasManifest()) {
+            return source.manifest(from.id())
+                    .thenAccept(found -> cursor.setManifest(found).setOffset(found.getStartOffset()));
+        }
+        Manifest manifest = cursor.getManifest();
+        if (cursor.getOffset() >= manifest.getEndOffset()) {
+            onCopied(from.id(), manifest, manifest.getEndOffset());
+            return Steps.done();
+        }
+        return new Inspection(from, manifest).presence(cursor.getOffset()).thenAccept(result -> {
+            if (!result.lost().isEmpty()) {
+                String missing = "the object " + result.lost().get(0).getObject() + " of partition "
+                        + from.id().partition() + " is missing or damaged";
+                throw new LograftException(ErrorCode.NOT_READY, missing, new UnusableObject(missing));
+            }
+            cursor.setOffset(result.endOffset());
         });
     }
 

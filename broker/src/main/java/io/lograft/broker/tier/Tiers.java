@@ -207,6 +207,7 @@ public final class Tiers {
                         .setPartition(partition.partition().partition())
                         .setRemoteBytes(partition.remoteBytes())
                         .setLagMs(partition.lagMs(nowMs))
+                        .setLostObjects(partition.lostObjects())
                         .setProblem(partition.problem()));
         return status.build();
     }

@@ -71,8 +71,12 @@ public final class Bucket {
 
     /** Also empty for a damaged object. */
     public <T> CompletableFuture<Optional<T>> readIfUsable(String key, Parser<T> parser) {
-        return read(key, parser)
-                .thenApply(found -> found.map(Stored::value))
+        return ifUsable(read(key, parser)).thenApply(usable -> usable.flatMap(found -> found.map(Stored::value)));
+    }
+
+    /** Empty if the request has met a missing or damaged object. */
+    static <T> CompletableFuture<Optional<T>> ifUsable(CompletableFuture<T> request) {
+        return request.thenApply(Optional::of)
                 .exceptionallyCompose(failure -> UnusableObject.caused(failure)
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(failure));
@@ -158,6 +162,20 @@ public final class Bucket {
                 return all.thenApply(parts -> parts.get(blocks.indexOf(block)));
             });
         }
+    }
+
+    /** As {@link #fetch}, past the cache. */
+    CompletableFuture<ByteBuffer> download(String key, Extent extent) {
+        return onLoop(download(key, List.of(extent))).thenApply(parts -> parts.get(0));
+    }
+
+    /** Fails as {@link #fetch} does if the object is missing, or ends within the extent. */
+    CompletableFuture<ByteBuffer> lastByte(String key, Extent extent) {
+        long position = (long) extent.getPosition() + extent.getLength() - 1;
+        return change(
+                RemoteRequests.Kind.GET,
+                key,
+                target -> target.get(key, position, 1).orElseThrow(() -> new UnusableObject("the object is missing")));
     }
 
     private CompletableFuture<List<ByteBuffer>> download(String key, List<Extent> extents) {

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.tier;
 
+import io.lograft.proto.tier.v1.Extent;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,13 @@ record ObjectName(long startOffset, long endOffset, int leaderEpoch) {
                         Long.parseLong(parts.group(2)),
                         Integer.parseInt(parts.group(3))))
                 : Optional.empty();
+    }
+
+    /** The offsets that are lost with this extent's object. A page's name has only its last one. */
+    static ObjectName rangeOf(Extent extent) {
+        return parse(extent.getObject())
+                .filter(name -> extent.getLevel() == 0)
+                .orElseGet(() -> new ObjectName(extent.getStartOffset(), extent.getEndOffset(), 0));
     }
 
     /** Sorts before the names that begin at this offset or later. */

@@ -126,13 +126,15 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
     }
 
     private CompletableFuture<List<Extent>> children(Extent page) {
-        return fetch(page).thenApply(content -> {
-            try {
-                return Page.parseFrom(content.duplicate()).getExtentsList();
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new LograftException(ErrorCode.NOT_READY, key(page.getObject()) + " is not a page", malformed);
-            }
-        });
+        return fetch(page).thenApply(content -> children(page, content));
+    }
+
+    List<Extent> children(Extent page, ByteBuffer content) {
+        try {
+            return Page.parseFrom(content.duplicate()).getExtentsList();
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new LograftException(ErrorCode.NOT_READY, key(page.getObject()) + " is not a page", malformed);
+        }
     }
 
     /**

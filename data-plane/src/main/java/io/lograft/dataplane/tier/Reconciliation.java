@@ -101,6 +101,7 @@ final class Reconciliation {
                                                 0,
                                                 0,
                                                 beganMs,
+                                                0,
                                                 "it is offline until its leader, which may lack records, has read the store: "
                                                         + why.getMessage()));
                         loop.schedule(storage.settings().tickMs(), this::start);

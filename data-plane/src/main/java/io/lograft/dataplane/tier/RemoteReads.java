@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one replica's evicted records, in any role. Owned by the partition's loop. */
@@ -33,6 +34,8 @@ final class RemoteReads implements RemoteLog {
     /** A Kafka fetch that has waited takes no result, but reads again. That read gets the failure. */
     private @Nullable Failure unreported;
 
+    private LongConsumer onFailedRead = offset -> {};
+
     private record Failure(long offset, String message, long atMs) {}
 
     RemoteReads(PartitionObjects objects, ReplicaLog log) {
@@ -40,6 +43,11 @@ final class RemoteReads implements RemoteLog {
         this.log = log;
         this.loop = objects.bucket().loop();
         this.storage = objects.bucket().storage();
+    }
+
+    /** Replaces the listener, which gets the offset of each read that fails. */
+    void onFailedRead(LongConsumer listener) {
+        onFailedRead = listener;
     }
 
     /** Records that a leader has deleted from the store are gone from every replica. */
@@ -84,6 +92,7 @@ final class RemoteReads implements RemoteLog {
         }
         finish(answer, why -> {
             String message = "offset " + offset + " of " + log.id() + " cannot be read from tiered storage: " + why;
+            onFailedRead.accept(offset);
             unreported = new Failure(offset, message, loop.clock().monotonicMs());
             callback.onError(offset < log.startOffset() ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.NOT_READY, message);
         });

@@ -10,6 +10,7 @@ package io.lograft.dataplane.tier;
  * @param pageExtents how many extents of one level move from a manifest to a page
  * @param tickMs how often a leader looks for work
  * @param settleMs after this time, a request that was abandoned can no longer take effect
+ * @param scrubIntervalMs the pause between two checks of all objects of a partition
  */
 public record RemoteSettings(
         long uploadIntervalMs,
@@ -18,8 +19,9 @@ public record RemoteSettings(
         int blockBytes,
         int pageExtents,
         long tickMs,
-        long settleMs) {
-    public static RemoteSettings of(long uploadIntervalMs, long memoryBytes) {
+        long settleMs,
+        long scrubIntervalMs) {
+    public static RemoteSettings of(long uploadIntervalMs, long memoryBytes, long scrubIntervalMs) {
         return new RemoteSettings(
                 uploadIntervalMs,
                 memoryBytes,
@@ -27,6 +29,7 @@ public record RemoteSettings(
                 1 << 20,
                 32,
                 Math.min(1_000, uploadIntervalMs / 4),
-                600_000);
+                600_000,
+                scrubIntervalMs);
     }
 }

@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** What the partitions of one node share of tiered storage: the store, threads, memory and figures. Thread-safe. */
 public final class RemoteStorage {
     /** Of a node without a store. Its bucket refuses every request. */
-    public static final RemoteStorage ABSENT =
-            new RemoteStorage(null, RemoteSettings.of(300_000, 8 << 20), Runnable::run, Runnable::run, new SystemRng());
+    public static final RemoteStorage ABSENT = new RemoteStorage(
+            null, RemoteSettings.of(300_000, 8 << 20, 300_000), Runnable::run, Runnable::run, new SystemRng());
 
     private static final int WAITING_READS_MAX = 10_000;
 
@@ -32,6 +34,8 @@ public final class RemoteStorage {
     private final RemoteRequests requests = new RemoteRequests();
     private final Semaphore waitingReads = new Semaphore(WAITING_READS_MAX);
     private final Map<TopicIdPartition, PartitionStatus> statuses = new ConcurrentHashMap<>();
+    private final AtomicLong scrubTurnMs = new AtomicLong(Long.MIN_VALUE);
+    private final LongAdder repairs = new LongAdder();
     private volatile String obstacle;
 
     /** The store is not used until {@link #setObstacle} says that it is the cluster's. */
@@ -101,6 +105,20 @@ public final class RemoteStorage {
 
     Map<TopicIdPartition, PartitionStatus> statuses() {
         return statuses;
+    }
+
+    /** How many lost objects this node has uploaded again. */
+    public long repairedObjects() {
+        return repairs.sum();
+    }
+
+    void onRepaired() {
+        repairs.increment();
+    }
+
+    /** Reserves a monotonic time for one step of a scrub. */
+    long nextScrubTurn(long nowMs) {
+        return scrubTurnMs.updateAndGet(last -> Math.max(nowMs, last + settings.tickMs()));
     }
 
     Executor uploaders() {

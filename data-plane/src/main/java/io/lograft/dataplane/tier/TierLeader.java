@@ -38,6 +38,7 @@ final class TierLeader {
     private final RemoteSettings settings;
     private final RemoteRetention retention;
     private final Sweep sweep;
+    private final Scrub scrub;
     private LogConfig config;
     private volatile boolean closed;
 
@@ -49,6 +50,7 @@ final class TierLeader {
     private boolean transactionsEnded;
     private boolean nothingToDelete;
     private boolean running;
+    private long heldFrom = Long.MAX_VALUE;
     private long retryAtMs = Long.MIN_VALUE;
     private int retryTicks = 1;
     private String problem = "";
@@ -79,9 +81,11 @@ final class TierLeader {
         this.settings = objects.bucket().storage().settings();
         this.retention = new RemoteRetention(this.objects, log);
         this.sweep = new Sweep(this.objects);
+        this.scrub = new Scrub(this.objects, log, () -> manifest);
     }
 
     void start() {
+        reads.onFailedRead(scrub::suspect);
         loop.execute(this::tick);
     }
 
@@ -129,6 +133,10 @@ final class TierLeader {
             transactionsEnded =
                     transactionsEnded || manifest.getTransactionsList().stream().allMatch(endIfForgotten);
         }
+        if (agrees && (mode() == Tiering.Mode.UPLOAD || mode() == Tiering.Mode.KEEP)) {
+            scrub.tick();
+            holdEviction();
+        }
         if (mode() != Tiering.Mode.UPLOAD || !hasPending()) {
             pendingSinceMs = NOTHING_PENDING;
         } else if (pendingSinceMs == NOTHING_PENDING) {
@@ -136,6 +144,19 @@ final class TierLeader {
         }
         report();
         run();
+    }
+
+    /** Only a claim raises the limit again, because the manifest in memory may be outdated. */
+    private void holdEviction() {
+        if (scrub.keepFrom() < log.uploadedEndOffset()) {
+            tiered.noteUploaded(scrub.keepFrom());
+        }
+        if (scrub.keepFrom() <= heldFrom) {
+            heldFrom = scrub.keepFrom();
+        } else if (!running) {
+            heldFrom = scrub.keepFrom();
+            version = null;
+        }
     }
 
     private boolean hasPending() {
@@ -149,9 +170,6 @@ final class TierLeader {
         if (mode() == Tiering.Mode.UPLOAD
                 || mode() == Tiering.Mode.KEEP
                 || (mode() == Tiering.Mode.DELETE && !problem.isEmpty())) {
-            String shown = config.compact() && log.hasEvicted()
-                    ? "it is not compacted while it has evicted records; set cleanup.policy=delete"
-                    : problem;
             statuses.put(
                     log.id(),
                     new PartitionStatus(
@@ -161,10 +179,21 @@ final class TierLeader {
                             completeAtMs,
                             retention.bytes(manifest),
                             pendingSinceMs,
-                            shown));
+                            scrub.lostObjects(),
+                            worstProblem()));
         } else {
             statuses.remove(log.id());
         }
+    }
+
+    private String worstProblem() {
+        if (scrub.lostObjects() > 0) {
+            return scrub.problem();
+        }
+        if (config.compact() && log.hasEvicted()) {
+            return "it is not compacted while it has evicted records; set cleanup.policy=delete";
+        }
+        return problem.isEmpty() ? scrub.problem() : problem;
     }
 
     private void run() {
@@ -237,7 +266,9 @@ final class TierLeader {
         reads.onManifest(manifest);
         boolean serves = agrees && !manifest.getCompacted() && manifest.getExtentsCount() > 0;
         tiered.noteUploaded(
-                serves && mode() != Tiering.Mode.DELETE && mode() != Tiering.Mode.OFF ? manifest.getEndOffset() : 0);
+                serves && mode() != Tiering.Mode.DELETE && mode() != Tiering.Mode.OFF
+                        ? Math.min(manifest.getEndOffset(), scrub.keepFrom())
+                        : 0);
     }
 
     /** True if more is due. */
@@ -284,7 +315,7 @@ final class TierLeader {
         boolean backup = config.compact() && !log.hasEvicted();
         boolean rewrites = uploads
                 && manifest.getExtentsCount() > 0
-                && (manifest.getCompacted() != backup || (backup && isStale(due, nowMs)));
+                && (manifest.getCompacted() != backup || (backup && (scrub.lostObjects() > 0 || isStale(due, nowMs))));
         Manifest.Builder draft = rewrites
                 ? Manifests.emptied(manifest, log.startOffset(), nowMs)
                 : Manifests.from(manifest, log.startOffset(), nowMs);
@@ -336,6 +367,7 @@ final class TierLeader {
         return objects.replace(draft, Objects.requireNonNull(version)).thenAccept(stored -> {
             if (rewritten) {
                 retention.forget();
+                scrub.onRewrite();
             }
             take(stored);
         });

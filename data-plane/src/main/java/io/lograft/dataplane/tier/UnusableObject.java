@@ -1,5 +1,6 @@
 package io.lograft.dataplane.tier;
 
+import io.lograft.base.ObjectStore;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,6 +15,6 @@ public final class UnusableObject extends IOException {
 
     public static boolean caused(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(UnusableObject.class::isInstance);
+                .anyMatch(cause -> cause instanceof UnusableObject || cause instanceof ObjectStore.TooShort);
     }
 }

@@ -1,8 +1,6 @@
 package io.lograft.dataplane.tier;
 
-import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
-import io.lograft.base.LograftException;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.proto.batch.RecordBatch;
@@ -13,11 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Appends a log's stable records to a draft of its manifest, and stores the objects that the draft names. Used once, on the partition's loop. */
 final class Upload {
@@ -27,6 +22,7 @@ final class Upload {
     private final PartitionObjects objects;
     private final ReplicaLog log;
     private final TieredLog tiered;
+    private final LocalBlocks local;
     private final Manifest.Builder draft;
     private final BooleanSupplier ended;
     private final int batchBytesMax;
@@ -39,6 +35,7 @@ final class Upload {
         this.objects = objects;
         this.log = log;
         this.tiered = log.tiered().orElseThrow();
+        this.local = new LocalBlocks(log);
         this.draft = draft;
         this.batchBytesMax = batchBytesMax;
         this.ended = ended;
@@ -123,58 +120,24 @@ final class Upload {
         long stableAtMs = log.producers().openTransactions() == 0
                 ? nowMs
                 : Math.min(nowMs, log.producers().describe(1).get(0).getTransactionStartedAtMs());
-        return read(offset, stable).thenCompose(buffers -> {
-            List<RecordBatch> batches = Block.split(buffers);
-            long end =
-                    batches.isEmpty() ? stable : batches.get(batches.size() - 1).nextOffset();
-            reachedAtMs = end >= stable ? Math.max(1, stableAtMs) : 0;
-            return batches.isEmpty()
-                    ? Async.done()
-                    : abortedAmong(batches, offset, end).thenAccept(aborted -> add(object, batches, aborted, nowMs));
-        });
-    }
-
-    private CompletableFuture<List<ByteBuffer>> read(long offset, long stable) {
-        CompletableFuture<List<ByteBuffer>> result = new CompletableFuture<>();
-        ReplicaLog.ReadCallback callback = new ReplicaLog.ReadCallback() {
-            @Override
-            public boolean yieldsToProducers() {
-                return true;
-            }
-
-            @Override
-            public void onBatches(List<ByteBuffer> batches, long nextOffset) {
-                result.complete(batches);
-            }
-
-            @Override
-            public void onError(ErrorCode code, String message) {
-                result.completeExceptionally(new LograftException(code, message));
-            }
-        };
-        if (draft.getCompacted()) {
-            log.readCommitted(offset, stable, storage.settings().blockBytes(), callback);
-        } else {
-            log.read(offset, stable, storage.settings().blockBytes(), callback);
-        }
-        return result;
+        return local.read(offset, stable, storage.settings().blockBytes(), draft.getCompacted())
+                .thenCompose(buffers -> {
+                    List<RecordBatch> batches = Block.split(buffers);
+                    long end = batches.isEmpty()
+                            ? stable
+                            : batches.get(batches.size() - 1).nextOffset();
+                    reachedAtMs = end >= stable ? Math.max(1, stableAtMs) : 0;
+                    return batches.isEmpty()
+                            ? Async.done()
+                            : abortedAmong(batches, offset, end)
+                                    .thenAccept(aborted -> add(object, batches, aborted, nowMs));
+                });
     }
 
     private CompletableFuture<BitSet> abortedAmong(List<RecordBatch> batches, long offset, long end) {
-        BitSet aborted = new BitSet();
-        if (draft.getCompacted() || batches.stream().noneMatch(RecordBatch::hasTransactionalRecords)) {
-            return CompletableFuture.completedFuture(aborted);
-        }
-        CompletableFuture<Optional<Predicate<RecordBatch>>> found = new CompletableFuture<>();
-        tiered.findAborted(offset, end, found::complete);
-        return found.thenApply(loaded -> {
-            Predicate<RecordBatch> isAborted =
-                    loaded.orElseThrow(() -> Async.notReady("its aborted transactions could not be loaded"));
-            IntStream.range(0, batches.size())
-                    .filter(index -> isAborted.test(batches.get(index)))
-                    .forEach(aborted::set);
-            return aborted;
-        });
+        return draft.getCompacted()
+                ? CompletableFuture.completedFuture(new BitSet())
+                : local.abortedAmong(batches, offset, end);
     }
 
     private void add(ObjectDraft object, List<RecordBatch> batches, BitSet aborted, long nowMs) {

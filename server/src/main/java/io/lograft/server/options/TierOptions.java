@@ -33,14 +33,20 @@ public final class TierOptions {
             "300000",
             "Records of tiered topics, metadata and group offsets are uploaded within this time, which bounds what a restore can lose.");
 
+    public static final Option<Long> SCRUB_INTERVAL = Option.fixed(
+            "remote.scrub.interval.ms",
+            OptionTypes.millis(1_000, 365 * 86_400_000L),
+            "21600000",
+            "How long a leader waits, after it has checked that the store has all objects of a partition, before it checks them again.");
+
     public static final Option<Long> BYTES_MAX = Option.pool(
             "remote.bytes.max",
             8 << 20,
             16L << 30,
             "Memory for tiered storage, half for uploads and half for reads. A broker without a store sets none aside.");
 
-    static final OptionSection SECTION =
-            new OptionSection("Tiered storage", List.of(URL, ENDPOINT, REGION, UPLOAD_INTERVAL, BYTES_MAX));
+    static final OptionSection SECTION = new OptionSection(
+            "Tiered storage", List.of(URL, ENDPOINT, REGION, UPLOAD_INTERVAL, SCRUB_INTERVAL, BYTES_MAX));
 
     private TierOptions() {}
 

@@ -44,8 +44,10 @@ public final class NodeTier {
         this.options = options;
         this.uploaders = new ThreadWorkerPool("remote-upload", UPLOADERS, fatal);
         this.readers = new ThreadWorkerPool("remote-read", READERS, fatal);
-        RemoteSettings settings =
-                RemoteSettings.of(options.get(TierOptions.UPLOAD_INTERVAL), options.get(TierOptions.BYTES_MAX));
+        RemoteSettings settings = RemoteSettings.of(
+                options.get(TierOptions.UPLOAD_INTERVAL),
+                options.get(TierOptions.BYTES_MAX),
+                options.get(TierOptions.SCRUB_INTERVAL));
         this.storage = new RemoteStorage(
                 options.find(TierOptions.URL).map(this::open).orElse(null), settings, uploaders, readers, rng);
     }
@@ -115,6 +117,12 @@ public final class NodeTier {
                             .filter(partition -> !partition.getProblem().isEmpty())
                             .count();
         });
+        metrics.bind(
+                Metric.REMOTE_LOST,
+                () -> storage.partitions().stream()
+                        .mapToLong(PartitionStatus::lostObjects)
+                        .sum());
+        metrics.bind(Metric.REMOTE_REPAIRED, storage::repairedObjects);
         metrics.bindAll(
                 Metric.REMOTE_REQUESTS,
                 into -> Stream.of(RemoteRequests.Kind.values())

@@ -34,6 +34,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** An object store below a prefix of an S3 bucket. Thread-safe. */
 final class S3Store implements ObjectStore {
     private static final int PRECONDITION_FAILED = 412;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int CONFLICT = 409;
     private static final String NO_ETAG = "";
 
@@ -82,6 +83,10 @@ final class S3Store implements ObjectStore {
         return download(key, "bytes=" + position + "-" + (position + bytes - 1), (response, body) -> {
             if (!Objects.equals(response.contentLength(), bytes)) {
                 body.abort();
+                if (String.valueOf(response.contentRange()).startsWith("bytes " + position + "-")
+                        && Objects.requireNonNullElse(response.contentLength(), bytes) < bytes) {
+                    throw new TooShort();
+                }
                 throw SdkClientException.create("the response has " + response.contentLength()
                         + " bytes instead of the " + bytes + " at " + position);
             }
@@ -254,7 +259,9 @@ final class S3Store implements ObjectStore {
         try {
             return request.send(clients.get());
         } catch (S3Exception refused) {
-            throw new IOException(explain(refused), refused);
+            throw refused.statusCode() == RANGE_NOT_SATISFIABLE
+                    ? new TooShort()
+                    : new IOException(explain(refused), refused);
         } catch (RuntimeException failed) {
             // The SDK and its credential providers throw more than SdkException, and none must stop the node.
             throw new IOException(

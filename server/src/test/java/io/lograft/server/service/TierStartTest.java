@@ -25,7 +25,11 @@ class TierStartTest {
     void aControllerTimeoutDoesNotMakeTheStoreUnusable(@TempDir Path directory) {
         DirectoryStore store = new DirectoryStore(directory);
         RemoteStorage storage = new RemoteStorage(
-                store, RemoteSettings.of(300_000, 8 << 20), Runnable::run, Runnable::run, bench.node.rng("objects"));
+                store,
+                RemoteSettings.of(300_000, 8 << 20, 300_000),
+                Runnable::run,
+                Runnable::run,
+                bench.node.rng("objects"));
         var backup = storage.uncheckedBucket(bench.intake)
                 .write("metadata", MetadataBackup.newBuilder().setGeneration(1).build());
         bench.intake.execute(() -> bench.view.publish(

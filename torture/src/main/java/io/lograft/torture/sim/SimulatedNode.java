@@ -27,6 +27,7 @@ import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
+import io.lograft.dataplane.tier.PartitionStatus;
 import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.gateway.Gateway;
 import io.lograft.gateway.GatewaySettings;
@@ -82,6 +83,7 @@ final class SimulatedNode {
     private ControllerEndpoint endpoint;
     private MetadataView view;
     private NodeDataPlane dataPlane;
+    private RemoteStorage remote = RemoteStorage.ABSENT;
     private NodeMemory memory;
     private List<SimLoop> dataLoops = List.of();
     private String incarnation;
@@ -276,7 +278,7 @@ final class SimulatedNode {
                 new ControllerMailbox(session::control, replicas, intake),
                 session::lastContactMs);
         made.serveReplication(deferred);
-        RemoteStorage remote = remoteStorage();
+        remote = remoteStorage();
         made.useRemoteStorage(remote);
         incarnation = Base64.getUrlEncoder().withoutPadding().encodeToString(session.incarnation());
         disk.registeredBy(incarnation);
@@ -328,6 +330,11 @@ final class SimulatedNode {
         clientPort.start();
         session.startSession();
         serving = true;
+    }
+
+    /** Those that it leads. */
+    List<PartitionStatus> tieredPartitions() {
+        return dataPlane != null && node.isAlive() ? remote.partitions() : List.of();
     }
 
     private RemoteStorage remoteStorage() {

@@ -30,7 +30,7 @@ final class SimulatedStore implements ObjectStore {
     private static final long SETTLE_MS = LATE_MS_MAX + 2_000 + 2_500;
 
     /** Small, so that objects, pages and the pool's limit occur often. */
-    static final RemoteSettings SETTINGS = new RemoteSettings(2_000, 3 << 20, 1_500, 400, 3, 200, SETTLE_MS);
+    static final RemoteSettings SETTINGS = new RemoteSettings(2_000, 3 << 20, 1_500, 400, 3, 200, SETTLE_MS, 10_000);
 
     private final SimScheduler scheduler;
     private final SimRng rng;

@@ -1,0 +1,148 @@
+package io.lograft.torture.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.ObjectStore.Versioned;
+import io.lograft.base.sim.SimScheduler;
+import io.lograft.dataplane.tier.PartitionObjects;
+import io.lograft.dataplane.tier.PartitionStatus;
+import io.lograft.metadata.op.TierConfigs;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.ConfigResource;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class TieredScrubTest {
+    private final SimScheduler scheduler = new SimScheduler(1);
+    private final SimulatedStore store = new SimulatedStore(scheduler, "a");
+    private final Region region = new Region(SimulatedCluster.tiered(scheduler, "a", store, store), 'a');
+
+    @Test
+    void aLostOrDamagedObjectIsUploadedAgainByAnotherLeader() {
+        upload("delete");
+        SortedMap<String, Versioned> uploaded = new TreeMap<>(objects());
+        List<String> names = dataObjects();
+        region.cluster().nodes().get(0).kill();
+        objects().remove(names.get(0));
+        ByteBuffer damaged =
+                ByteBuffer.allocate(uploaded.get(names.get(1)).content().remaining());
+        objects().put(names.get(1), new Versioned(damaged, "damaged"));
+
+        region.await(
+                "Repair",
+                () -> names.stream()
+                        .allMatch(name -> objects().containsKey(name)
+                                && objects()
+                                        .get(name)
+                                        .content()
+                                        .equals(uploaded.get(name).content())));
+        region.await("Repair", () -> lost().isEmpty());
+    }
+
+    @Test
+    void aLostObjectOfEvictedRecordsIsReportedUntilItIsBack() {
+        upload("delete");
+        evict();
+        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+        String name = dataObjects().get(0);
+        Versioned content = objects().remove(name);
+
+        region.await("Scrub", () -> !lost().isEmpty());
+        scheduler.runFor(30_000);
+        assertTrue(lost().get(0).problem().contains(name + ", with the offsets 0 to "), lost()::toString);
+
+        objects().put(name, content);
+        region.await("Scrub", () -> lost().isEmpty());
+    }
+
+    @Test
+    void recordsBehindALostPageStayOnTheDisks() {
+        upload("delete");
+        SortedMap<String, Versioned> all = new TreeMap<>(objects());
+        List<String> data = dataObjects();
+        all.keySet().stream()
+                .filter(name -> name.contains("/0/data/") && !data.contains(name))
+                .forEach(objects()::remove);
+        region.await("Scrub", () -> !lost().isEmpty());
+
+        evict();
+        scheduler.runFor(30_000);
+        assertEquals(List.of(0L, 0L, 0L), localStarts());
+
+        all.forEach(objects()::putIfAbsent);
+        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+    }
+
+    @Test
+    void aBackupThatLacksAnObjectIsRewritten() {
+        upload("compact");
+        List<String> before = dataObjects();
+        objects().remove(before.get(0));
+        region.await("Repair", () -> dataObjects().stream().anyMatch(name -> !before.contains(name)));
+        region.await("Repair", () -> lost().isEmpty());
+    }
+
+    private void upload(String policy) {
+        region.start();
+        TierSimulation.awaitStore(region);
+        region.createTopic(Map.of(
+                TierConfigs.ENABLE, "true", "cleanup.policy", policy, "retention.ms", "-1", "retention.bytes", "-1"));
+        region.writeBatches(150);
+        scheduler.runFor(30_000);
+        assertEquals(List.of(), lost());
+        assertFalse(dataObjects().isEmpty());
+    }
+
+    private void evict() {
+        region.call(
+                Rpc.ALTER_CONFIG,
+                AlterConfigRequest.newBuilder()
+                        .setResource(ConfigResource.newBuilder().setTopic(Workload.TOPIC))
+                        .putSet("local.retention.ms", "0")
+                        .build(),
+                AlterConfigResponse::getError);
+    }
+
+    private SortedMap<String, Versioned> objects() {
+        return store.below(PartitionObjects.TOPICS);
+    }
+
+    /** Those of partition 0 that begin with a batch, whose first byte is 0, unlike that of a page. */
+    private List<String> dataObjects() {
+        return objects().entrySet().stream()
+                .filter(object -> object.getKey().contains("/0/data/")
+                        && object.getValue().content().get(0) == 0)
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.naturalOrder())
+                .toList();
+    }
+
+    private List<Long> localStarts() {
+        List<Long> starts = new ArrayList<>();
+        region.cluster()
+                .nodes()
+                .forEach(node -> node.forEachPartition(replica -> {
+                    if (replica.id().equals(region.partitions().get(0))) {
+                        starts.add(replica.log().localStartOffset());
+                    }
+                }));
+        return starts;
+    }
+
+    private List<PartitionStatus> lost() {
+        return region.cluster().nodes().stream()
+                .flatMap(node -> node.tieredPartitions().stream())
+                .filter(status -> status.lostObjects() > 0)
+                .toList();
+    }
+}

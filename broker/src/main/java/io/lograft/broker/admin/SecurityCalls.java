@@ -2,6 +2,7 @@ package io.lograft.broker.admin;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.CallReply;
+import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -23,10 +24,14 @@ import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.SecurityImage;
+import io.lograft.metadata.op.AlterUser;
+import io.lograft.metadata.op.CreateAcls;
+import io.lograft.metadata.op.DeleteAcls;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.UserChange;
+import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.QuotaRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
 import io.lograft.proto.v1.Acl;
@@ -40,6 +45,7 @@ import io.lograft.proto.v1.CheckPasswordResponse;
 import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateAclsResponse;
 import io.lograft.proto.v1.CredentialInfo;
+import io.lograft.proto.v1.DeleteAclsRequest;
 import io.lograft.proto.v1.DeleteAclsResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.ListAclsRequest;
@@ -107,12 +113,7 @@ public final class SecurityCalls {
                         RequestKind.DELETE_ACLS,
                         request -> Resource.cluster(),
                         DeleteAclsResponse::getError,
-                        forward(
-                                ControlRequest.Builder::setDeleteAcls,
-                                ControlResponse::getDeleteAcls,
-                                error -> DeleteAclsResponse.newBuilder()
-                                        .setError(error)
-                                        .build())),
+                        this::deleteAcls),
                 new Call<>(
                         Rpc.LIST_ACLS,
                         RequestKind.LIST_ACLS,
@@ -142,14 +143,52 @@ public final class SecurityCalls {
                         read((security, request) -> quotas(security))));
     }
 
+    private void deleteAcls(DeleteAclsRequest message, Request request, CallReply<DeleteAclsResponse> reply) {
+        Function<Error, DeleteAclsResponse> refusal =
+                error -> DeleteAclsResponse.newBuilder().setError(error).build();
+        keepingAdministrator(
+                        DeleteAcls::decide,
+                        forward(ControlRequest.Builder::setDeleteAcls, ControlResponse::getDeleteAcls, refusal),
+                        refusal)
+                .handle(message, request, reply);
+    }
+
+    /** The controller's operation, which a broker runs to see what it would store. */
+    private interface Operation<Q> {
+        Decision<MetadataRecord, ?> decide(ClusterImage image, Q message, long nowMs);
+    }
+
+    /** Only a broker knows the super users and the caller. It decides on current metadata, so that an earlier change counts. */
+    private <Q, P> Handler<Q, P> keepingAdministrator(
+            Operation<Q> operation, Handler<Q, P> next, Function<Error, P> refusal) {
+        if (!authorizer.enforcesAcls()) {
+            return next;
+        }
+        return (message, request, reply) -> barrier.pass(
+                request.loop(),
+                () -> planner.execute(() -> {
+                    ClusterImage image = view.image();
+                    new LastAdministrator(authorizer, request.caller().peer())
+                            .refusal(
+                                    image.security(),
+                                    operation.decide(image, message, 0).records())
+                            .ifPresentOrElse(
+                                    error -> reply.reply(refusal.apply(error)),
+                                    () -> request.loop().execute(() -> next.handle(message, request, reply)));
+                }));
+    }
+
     private void createAcls(CreateAclsRequest message, Request request, CallReply<CreateAclsResponse> reply) {
         Function<Error, CreateAclsResponse> refusal =
                 error -> CreateAclsResponse.newBuilder().setError(error).build();
-        Handler<CreateAclsRequest, CreateAclsResponse> forward = forward(
-                ControlRequest.Builder::setCreateAcls,
-                answer -> answer.getCreateAcls().toBuilder()
-                        .setEnforced(authorizer.enforcesAcls())
-                        .build(),
+        Handler<CreateAclsRequest, CreateAclsResponse> forward = keepingAdministrator(
+                CreateAcls::decide,
+                forward(
+                        ControlRequest.Builder::setCreateAcls,
+                        answer -> answer.getCreateAcls().toBuilder()
+                                .setEnforced(authorizer.enforcesAcls())
+                                .build(),
+                        refusal),
                 refusal);
         Stream<String> users = message.getAclsList().stream()
                 .map(Acl::getPrincipal)
@@ -205,8 +244,13 @@ public final class SecurityCalls {
     private void alterUser(AlterUserRequest message, Request request, CallReply<AlterUserResponse> reply) {
         Function<Error, AlterUserResponse> refusal =
                 error -> AlterUserResponse.newBuilder().setError(error).build();
-        Handler<UserChange, AlterUserResponse> forward = forward(
-                ControlRequest.Builder::setUserChange, answer -> AlterUserResponse.getDefaultInstance(), refusal);
+        Handler<UserChange, AlterUserResponse> forward = keepingAdministrator(
+                AlterUser::decide,
+                forward(
+                        ControlRequest.Builder::setUserChange,
+                        answer -> AlterUserResponse.getDefaultInstance(),
+                        refusal),
+                refusal);
         planner.execute(() -> {
             try {
                 UserChange change = UserChange.newBuilder()

@@ -32,7 +32,8 @@ public record SecurityImage(
 
     private static final int RUN_LENGTH = 128;
 
-    SecurityImage apply(SecurityRecord record) {
+    /** The state after this record. */
+    public SecurityImage apply(SecurityRecord record) {
         PSortedMap<String, UserRecord> newUsers = users;
         for (UserRecord user : record.getUsersList()) {
             newUsers = user.getVerifiersCount() == 0

@@ -332,7 +332,8 @@ public final class LograftClient implements AutoCloseable {
         private final List<Address> bootstrap = new ArrayList<>();
         private String clientId = "lograft-client";
         private int threads = 1;
-        private WaitListener waits = WaitListener.NONE;
+        private WaitListener waits = (partition, waitedMs, why) ->
+                LOG.warn("The client has waited {} ms for {}, and continues to wait: {}", waitedMs, partition, why);
         private ClientSecurity security = ClientSecurity.PLAINTEXT;
 
         private Builder() {}
@@ -364,7 +365,10 @@ public final class LograftClient implements AutoCloseable {
             return this;
         }
 
-        /** Told when a partition has had no usable leader for 2 s, or one that refuses all records, once per wait. */
+        /**
+         * Told when a partition has had no usable leader for 2 s, or one that refuses all records or cannot read them, once per wait.
+         * The default logs a warning.
+         */
         public Builder onWaiting(WaitListener listener) {
             this.waits = listener;
             return this;

@@ -5,6 +5,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.Fetched;
+import io.lograft.client.core.WaitListener;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.proto.v1.Records;
@@ -21,7 +22,7 @@ import java.util.Map;
  */
 final class Delivery {
     /** The conversation. */
-    interface Owner {
+    interface Owner extends WaitListener {
         /** Whether the caller takes messages. */
         boolean canSend();
 
@@ -138,7 +139,7 @@ final class Delivery {
     /** Begins to fetch, or goes on after what was fetched had to be dropped. */
     private void fetch() {
         if (consumer == null) {
-            consumer = here.newConsumer(owner.isReadCommitted(), owner.rack());
+            consumer = here.newConsumer(owner.isReadCommitted(), owner.rack(), owner);
             consumer.queue().onAdded(this::onNews);
             consumer.assign(open.keySet());
             open.values().forEach(this::seek);

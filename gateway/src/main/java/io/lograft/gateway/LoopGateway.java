@@ -135,10 +135,10 @@ final class LoopGateway {
     }
 
     /** A consumer; its user closes it. */
-    ConsumerCore newConsumer(boolean readCommitted, String rack) {
+    ConsumerCore newConsumer(boolean readCommitted, String rack, WaitListener waits) {
         ConsumerSettings settings =
                 new ConsumerSettings(CONSUMER_BUFFER_BYTES, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted, rack);
-        ConsumerCore core = new ConsumerCore(settings, net, loop, metadata, offsets, rng, WaitListener.NONE, counters);
+        ConsumerCore core = new ConsumerCore(settings, net, loop, metadata, offsets, rng, waits, counters);
         core.start();
         return core;
     }

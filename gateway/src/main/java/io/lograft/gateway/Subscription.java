@@ -11,6 +11,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.PartitionEnded;
 import io.lograft.proto.v1.PartitionStarted;
+import io.lograft.proto.v1.PartitionWaiting;
 import io.lograft.proto.v1.PartitionsGiven;
 import io.lograft.proto.v1.PartitionsTaken;
 import io.lograft.proto.v1.Records;
@@ -245,6 +246,19 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
             group.delivered(
                     records.getPartition(),
                     records.getRecords(records.getRecordsCount() - 1).getOffset());
+        }
+    }
+
+    /** A subscriber that does not read its stream gets no notice, so that notices cannot pile up. */
+    @Override
+    public void onWaiting(TopicPartition partition, long waitedMs, String why) {
+        if (state == State.OPEN && link.isReady()) {
+            link.send(SubscribeResponse.newBuilder()
+                    .setWaiting(PartitionWaiting.newBuilder()
+                            .setTopic(partition.topic())
+                            .setPartition(partition.partition())
+                            .setReason(why))
+                    .build());
         }
     }
 

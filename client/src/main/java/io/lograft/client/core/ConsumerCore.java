@@ -474,6 +474,7 @@ public final class ConsumerCore implements MetadataListener {
             return;
         }
         fetch.setDenied(false);
+        fetch.onReadable();
         fetch.replica().onData();
         ByteBuffer batches = Payloads.arrayOf(data.getBatches());
         long size = batches.remaining();
@@ -544,6 +545,11 @@ public final class ConsumerCore implements MetadataListener {
         if (!code.retriable() && !notYetKnown) {
             fail(fetch, Failures.of(data.getError()));
             return;
+        }
+        if (code == ErrorCode.NOT_READY) {
+            fetch.onUnreadable(nowMs, REPORT_MS)
+                    .ifPresent(waitedMs -> waits.onWaiting(
+                            fetch.partition(), waitedMs, data.getError().getMessage()));
         }
         fetch.replica().onFailed(nowMs, rng);
         // Before the hint is passed on: whoever hears of it, this consumer too, may subscribe anew at once.

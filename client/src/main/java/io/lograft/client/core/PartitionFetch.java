@@ -2,6 +2,7 @@ package io.lograft.client.core;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
+import java.util.OptionalLong;
 
 /**
  * One assigned partition: where to read on, and the subscription that does. {@code UNRESOLVED} until the topic's id is
@@ -35,6 +36,11 @@ final class PartitionFetch {
     private long notBeforeMs = Long.MIN_VALUE;
     private long waitingSinceMs;
     private boolean reported;
+
+    /** Since when brokers have answered that they cannot read the position; {@link Long#MAX_VALUE} if they have not. */
+    private long unreadableSinceMs = Long.MAX_VALUE;
+
+    private boolean unreadableReported;
     private boolean paused;
     private boolean identified;
     private boolean denied;
@@ -179,6 +185,21 @@ final class PartitionFetch {
         state = State.WAITING;
     }
 
+    /** A broker cannot read the position. Returns for how long that has been so, once, when it is at least {@code afterMs}. */
+    OptionalLong onUnreadable(long nowMs, long afterMs) {
+        unreadableSinceMs = Math.min(unreadableSinceMs, nowMs);
+        if (unreadableReported || nowMs - unreadableSinceMs < afterMs) {
+            return OptionalLong.empty();
+        }
+        unreadableReported = true;
+        return OptionalLong.of(nowMs - unreadableSinceMs);
+    }
+
+    void onReadable() {
+        unreadableSinceMs = Long.MAX_VALUE;
+        unreadableReported = false;
+    }
+
     /** Returns whether it was denied before. */
     boolean setDenied(boolean now) {
         boolean before = denied;
@@ -221,6 +242,7 @@ final class PartitionFetch {
         connection = null;
         waitingSinceMs = nowMs;
         reported = false;
+        onReadable();
         if (id == null) {
             state = State.UNRESOLVED;
         } else {

@@ -3,8 +3,8 @@ package io.lograft.client.core;
 import io.lograft.base.TopicPartition;
 
 /**
- * Told on the client's loop, once per wait, that a partition has had no usable leader for a while, or that its leader
- * refuses all records.
+ * Told on the client's loop, once per wait, that a partition has had no usable leader for a while, that its leader
+ * refuses all records, or that it cannot read those at a consumer's position.
  */
 public interface WaitListener {
     /** Nobody to tell. */

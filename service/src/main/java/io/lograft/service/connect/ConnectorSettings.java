@@ -26,6 +26,12 @@ public final class ConnectorSettings {
                 errors.put(key, "is masked; give the real value");
             }
         });
+        if (config.getOrDefault("connector.class", "").contains("FileStream")
+                && config.getOrDefault("file", "").isBlank()) {
+            errors.put(
+                    "file",
+                    "is missing, so the connector would use the worker's standard input or output; name a file");
+        }
         if (config.getOrDefault("name", "").matches("(?s).*[/\\\\%].*|\\.\\.?")) {
             errors.put("name", "cannot be used in the REST API's paths; avoid /, \\, % and names of only dots");
         }

@@ -58,6 +58,10 @@
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-diagnostics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-data-plane</artifactId>
     </dependency>
     <dependency>

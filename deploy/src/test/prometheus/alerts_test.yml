@@ -599,3 +599,212 @@ tests:
       - alertname: LograftTieredStorageBehind
         eval_time: 11m
         exp_alerts: []
+  # LograftMetricsDenied
+  - interval: 1m
+    input_series:
+      - series: 'lograft_metrics_denied{instance="a:9095",job="lograft"}'
+        values: '1x9'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftMetricsDenied",alertstate="firing"}
+        eval_time: 4m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftMetricsDenied",alertstate="firing",severity="warning",instance="a:9095",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_metrics_denied{instance="a:9095",job="lograft"}'
+        values: '1 0x9'
+    alert_rule_test:
+      - alertname: LograftMetricsDenied
+        eval_time: 4m
+        exp_alerts: []
+  # LograftBelowReplicationFactor
+  - interval: 1m
+    input_series:
+      - series: 'lograft_partitions_below_replication_factor{instance="a:9095",job="lograft"}'
+        values: '3x40'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftBelowReplicationFactor",alertstate="firing"}
+        eval_time: 35m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftBelowReplicationFactor",alertstate="firing",severity="warning",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_partitions_below_replication_factor{instance="a:9095",job="lograft"}'
+        values: '3x20 0x20'
+    alert_rule_test:
+      - alertname: LograftBelowReplicationFactor
+        eval_time: 35m
+        exp_alerts: []
+  # LograftGroupLagUnknown
+  - interval: 1m
+    input_series:
+      - series: 'lograft_group_lag_unknown_partitions{group="g",topic="t",instance="a:9095",job="lograft"}'
+        values: '2x30'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftGroupLagUnknown",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftGroupLagUnknown",alertstate="firing",severity="warning",group="g",topic="t",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_group_lag_unknown_partitions{group="g",topic="t",instance="a:9095",job="lograft"}'
+        values: '2x5 0x30'
+    alert_rule_test:
+      - alertname: LograftGroupLagUnknown
+        eval_time: 20m
+        exp_alerts: []
+  # LograftUnreadRecordsDeleted
+  - interval: 1m
+    input_series:
+      - series: 'lograft_group_deleted_unread_records{group="g",topic="t",instance="a:9095",job="lograft"}'
+        values: '0 15 0x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftUnreadRecordsDeleted",alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftUnreadRecordsDeleted",alertstate="firing",severity="warning",group="g",topic="t",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_group_deleted_unread_records{group="g",topic="t",instance="a:9095",job="lograft"}'
+        values: '0x20'
+      - series: 'lograft_topic_fetches_below_start_total{topic="t",instance="a:9095",job="lograft"}'
+        values: '4x20'
+    alert_rule_test:
+      - alertname: LograftUnreadRecordsDeleted
+        eval_time: 10m
+        exp_alerts: []
+  # LograftCertificateReloadFailed
+  - interval: 1m
+    input_series:
+      - series: 'lograft_tls_reload_failed{instance="a:9095",job="lograft"}'
+        values: '1x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftCertificateReloadFailed",alertstate="firing"}
+        eval_time: 8m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftCertificateReloadFailed",alertstate="firing",severity="warning",instance="a:9095",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_tls_reload_failed{instance="a:9095",job="lograft"}'
+        values: '1 1 0x20'
+    alert_rule_test:
+      - alertname: LograftCertificateReloadFailed
+        eval_time: 8m
+        exp_alerts: []
+  # LograftConnectorCopiesNothing
+  - interval: 1m
+    input_series:
+      - series: 'kafka_connect_source_task_source_record_poll_total{connector="c",instance="a:9095",job="lograft"}'
+        values: '0x40'
+      - series: 'kafka_connect_connector_task_status{connector="c",status="running",instance="a:9095",job="lograft"}'
+        values: '1x40'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftConnectorCopiesNothing",alertstate="firing"}
+        eval_time: 35m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftConnectorCopiesNothing",alertstate="firing",severity="warning",connector="c",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'kafka_connect_source_task_source_record_poll_total{connector="c",instance="a:9095",job="lograft"}'
+        values: '0 5x40'
+      - series: 'kafka_connect_connector_task_status{connector="c",status="running",instance="a:9095",job="lograft"}'
+        values: '1x40'
+    alert_rule_test:
+      - alertname: LograftConnectorCopiesNothing
+        eval_time: 35m
+        exp_alerts: []
+  # LograftLinkPaused
+  - interval: 1m
+    input_series:
+      - series: 'lograft_link_paused{link="l",instance="a:9095",job="lograft"}'
+        values: '1x70'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftLinkPaused",alertstate="firing"}
+        eval_time: 65m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftLinkPaused",alertstate="firing",severity="warning",link="l",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_link_paused{link="l",instance="a:9095",job="lograft"}'
+        values: '1x30 0x40'
+    alert_rule_test:
+      - alertname: LograftLinkPaused
+        eval_time: 65m
+        exp_alerts: []
+  # LograftLinkMissedRecords
+  - interval: 1m
+    input_series:
+      - series: 'lograft_link_missed_offsets_total{link="l",instance="a:9095",job="lograft"}'
+        values: '0 0 500x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftLinkMissedRecords",alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftLinkMissedRecords",alertstate="firing",severity="warning",link="l",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_link_missed_offsets_total{link="l",instance="a:9095",job="lograft"}'
+        values: '500x20'
+    alert_rule_test:
+      - alertname: LograftLinkMissedRecords
+        eval_time: 10m
+        exp_alerts: []
+  # LograftObjectsLost
+  - interval: 1m
+    input_series:
+      - series: 'lograft_remote_lost_objects{instance="a:9095",job="lograft"}'
+        values: '0 1x9'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftObjectsLost",alertstate="firing"}
+        eval_time: 4m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftObjectsLost",alertstate="firing",severity="critical",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_remote_lost_objects{instance="a:9095",job="lograft"}'
+        values: '0 1 0x9'
+    alert_rule_test:
+      - alertname: LograftObjectsLost
+        eval_time: 4m
+        exp_alerts: []
+  # An alert stays while its node is down, and clears once the node reports the repair.
+  - interval: 1m
+    input_series:
+      - series: 'up{instance="a:9095",job="lograft"}'
+        values: '1x3 0x9 1x9'
+      - series: 'lograft_disks_failed{instance="a:9095",job="lograft"}'
+        values: '1x3 stale _x9 0x9'
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LograftDiskFailed",alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - value: 1
+    alert_rule_test:
+      - alertname: LograftDiskFailed
+        eval_time: 15m
+        exp_alerts: []
+  # An alert stays while a partition without a leader hides its metric, but not after its queue is deleted.
+  - interval: 1m
+    input_series:
+      - series: 'lograft_partitions_offline{instance="a:9095",job="lograft"}'
+        values: '0x9 1x9 0x9'
+      - series: 'lograft_queue_oldest_waiting_seconds{queue="q",topic="t",instance="a:9095",job="lograft"}'
+        values: '400x9 stale'
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LograftQueueRecordsWaiting",alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - value: 1
+    alert_rule_test:
+      - alertname: LograftQueueRecordsWaiting
+        eval_time: 25m
+        exp_alerts: []

@@ -1,20 +1,46 @@
 # What a person must hear of when a Lograft cluster is watched by Prometheus. Each alert has a page in docs/runbooks.
 # One cluster is one scrape job; severity critical: somebody cannot write or read, or soon will not; warning: within the day.
+#
+# An alert must not clear because its data has disappeared. The last term of such an expression keeps a firing alert, with the
+# value NaN, while its metric is absent and the cluster's metrics are incomplete. All rules are in one group, because only
+# within a group do they see the recorded series of the same evaluation.
 groups:
-  - name: lograft-cluster
+  - name: lograft
     rules:
+      # Present while a target of the job is down or denied, or a partition has no leader, and for two minutes more.
+      - record: lograft:incomplete
+        expr: >-
+          count by (job) (
+            min_over_time(up{job=~".*lograft.*"}[2m]) == 0
+            or max_over_time(lograft_metrics_denied[2m]) > 0
+            or max_over_time(lograft_partitions_offline[2m]) > 0
+          )
+
       - alert: LograftNodeDown
         expr: up{job=~".*lograft.*"} == 0
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: "Node {{ $labels.instance }} is not responding"
-          description: "Its process has exited, hangs, or is unreachable. Other brokers took over its partitions; a second failure may block writes."
+          summary: "Node {{ $labels.instance }} cannot be scraped"
+          description: "Its process has exited, hangs or is unreachable, or it refuses the login of Prometheus. If it is down, a second failure may block writes."
           runbook: docs/runbooks/LograftNodeDown.md
 
+      - alert: LograftMetricsDenied
+        expr: lograft_metrics_denied == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.instance }} denies its metrics to Prometheus"
+          description: "The node runs, but no other alert can fire for it."
+          runbook: docs/runbooks/LograftMetricsDenied.md
+
       - alert: LograftNoController
-        expr: max by (job) (lograft_controller_active) == 0
+        expr: >-
+          max by (job) (lograft_controller_active) == 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftNoController",alertstate="firing"})
+            unless on (job) lograft_controller_active and on (job) lograft:incomplete
         for: 15s
         labels:
           severity: critical
@@ -52,10 +78,12 @@ groups:
           description: "Until it catches up, the quorum tolerates one voter failure fewer."
           runbook: docs/runbooks/LograftRaftFollowerBehind.md
 
-  - name: lograft-partitions
-    rules:
+      # Partitions
       - alert: LograftPartitionsOffline
-        expr: max by (job) (lograft_partitions_offline) > 0
+        expr: >-
+          max by (job) (lograft_partitions_offline) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftPartitionsOffline",alertstate="firing"})
+            unless on (job) lograft_partitions_offline and on (job) lograft:incomplete
         for: 30s
         labels:
           severity: critical
@@ -65,7 +93,10 @@ groups:
           runbook: docs/runbooks/LograftPartitionsOffline.md
 
       - alert: LograftPartitionDataLost
-        expr: max by (job) (lograft_partitions_data_lost) > 0
+        expr: >-
+          max by (job) (lograft_partitions_data_lost) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftPartitionDataLost",alertstate="firing"})
+            unless on (job) lograft_partitions_data_lost and on (job) lograft:incomplete
         labels:
           severity: critical
         annotations:
@@ -89,7 +120,10 @@ groups:
           runbook: docs/runbooks/LograftLossyElection.md
 
       - alert: LograftUnderMinIsr
-        expr: sum by (job) (lograft_partitions_under_min_isr) > 0
+        expr: >-
+          sum by (job) (lograft_partitions_under_min_isr) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftUnderMinIsr",alertstate="firing"})
+            unless on (job) lograft_partitions_under_min_isr and on (job) lograft:incomplete
         for: 1m
         labels:
           severity: critical
@@ -99,7 +133,10 @@ groups:
           runbook: docs/runbooks/LograftUnderMinIsr.md
 
       - alert: LograftUnderReplicated
-        expr: sum by (job) (lograft_partitions_under_replicated) > 0
+        expr: >-
+          sum by (job) (lograft_partitions_under_replicated) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftUnderReplicated",alertstate="firing"})
+            unless on (job) lograft_partitions_under_replicated and on (job) lograft:incomplete
         for: 5m
         labels:
           severity: warning
@@ -107,6 +144,19 @@ groups:
           summary: "{{ $value | humanize }} partitions of {{ $labels.job }} lack an in-sync replica"
           description: "A node is down, or a follower does not keep up. Another failure may stop writes."
           runbook: docs/runbooks/LograftUnderReplicated.md
+
+      - alert: LograftBelowReplicationFactor
+        expr: >-
+          max by (job) (lograft_partitions_below_replication_factor) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftBelowReplicationFactor",alertstate="firing"})
+            unless on (job) lograft_partitions_below_replication_factor and on (job) lograft:incomplete
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanize }} partitions of {{ $labels.job }} are assigned too few replicas"
+          description: "They survive fewer failures than the data beside them, until they are reassigned."
+          runbook: docs/runbooks/LograftBelowReplicationFactor.md
 
       - alert: LograftProduceSlow
         expr: |
@@ -119,10 +169,12 @@ groups:
           description: "An acknowledgement waits for the disks of all in-sync replicas."
           runbook: docs/runbooks/LograftProduceSlow.md
 
-  - name: lograft-storage
-    rules:
+      # Storage
       - alert: LograftDiskFailed
-        expr: lograft_disks_failed > 0
+        expr: >-
+          lograft_disks_failed > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftDiskFailed",alertstate="firing"})
+            unless on (job, instance) lograft_disks_failed and on (job) lograft:incomplete
         labels:
           severity: critical
         annotations:
@@ -131,7 +183,10 @@ groups:
           runbook: docs/runbooks/LograftDiskFailed.md
 
       - alert: LograftDiskFull
-        expr: lograft_disks_full > 0
+        expr: >-
+          lograft_disks_full > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftDiskFull",alertstate="firing"})
+            unless on (job, instance) lograft_disks_full and on (job) lograft:incomplete
         labels:
           severity: critical
         annotations:
@@ -140,7 +195,10 @@ groups:
           runbook: docs/runbooks/LograftDiskFull.md
 
       - alert: LograftDiskNearlyFull
-        expr: lograft_disk_free_bytes - lograft_disk_reserve_bytes < 0.1 * lograft_disk_size_bytes
+        expr: >-
+          lograft_disk_free_bytes - lograft_disk_reserve_bytes < 0.1 * lograft_disk_size_bytes
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftDiskNearlyFull",alertstate="firing"})
+            unless on (job, instance, directory) lograft_disk_free_bytes and on (job) lograft:incomplete
         for: 5m
         labels:
           severity: warning
@@ -160,12 +218,13 @@ groups:
           description: "Every acknowledgement of its partitions waits for them."
           runbook: docs/runbooks/LograftFlushSlow.md
 
-  - name: lograft-clients
-    rules:
+      # Groups, queues and transactions
       - alert: LograftGroupLagGrowing
-        expr: |
+        expr: >-
           max by (job, group, topic) (lograft_group_lag_seconds) > 60
             and max by (job, group, topic) (delta(lograft_group_lag_records[10m])) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftGroupLagGrowing",alertstate="firing"})
+            unless on (job, group, topic) lograft_group_lag_seconds and on (job) lograft:incomplete
         for: 10m
         labels:
           severity: warning
@@ -173,8 +232,35 @@ groups:
           summary: "Group {{ $labels.group }} falls behind in {{ $labels.topic }}"
           description: "Its lag is growing, and the oldest unconsumed record is {{ $value | humanizeDuration }} old."
           runbook: docs/runbooks/LograftGroupLagGrowing.md
+
+      - alert: LograftGroupLagUnknown
+        expr: >-
+          max by (job, group, topic) (lograft_group_lag_unknown_partitions) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftGroupLagUnknown",alertstate="firing"})
+            unless on (job, group, topic) lograft_group_lag_unknown_partitions and on (job) lograft:incomplete
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The lag of {{ $labels.group }} in {{ $labels.topic }} is unknown"
+          description: "A member has committed nothing in a partition that has records, or a leader does not respond."
+          runbook: docs/runbooks/LograftGroupLagUnknown.md
+
+      - alert: LograftUnreadRecordsDeleted
+        expr: >-
+          max by (job, group, topic) (max_over_time(lograft_group_deleted_unread_records[1h])) > 0
+          or sum by (job, topic) (increase(lograft_topic_fetches_below_start_total[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records of {{ $labels.topic }} were deleted before a consumer read them"
+          description: "In the last hour, retention or a deletion overtook the consumer{{ with $labels.group }} group {{ . }}{{ end }}."
+          runbook: docs/runbooks/LograftUnreadRecordsDeleted.md
       - alert: LograftQueueRecordsWaiting
-        expr: max by (job, queue, topic) (lograft_queue_oldest_waiting_seconds) > 300
+        expr: >-
+          max by (job, queue, topic) (lograft_queue_oldest_waiting_seconds) > 300
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftQueueRecordsWaiting",alertstate="firing"})
+            unless on (job, queue, topic) lograft_queue_oldest_waiting_seconds and on (job) lograft:incomplete
         for: 5m
         labels:
           severity: warning
@@ -183,7 +269,10 @@ groups:
           description: "The oldest one has waited for a worker for {{ $value | humanizeDuration }}."
           runbook: docs/runbooks/LograftQueueRecordsWaiting.md
       - alert: LograftQueueRecordsFailing
-        expr: max by (job, queue, topic) (lograft_queue_failing_records) > 0
+        expr: >-
+          max by (job, queue, topic) (lograft_queue_failing_records) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftQueueRecordsFailing",alertstate="firing"})
+            unless on (job, queue, topic) lograft_queue_failing_records and on (job) lograft:incomplete
         for: 15m
         labels:
           severity: warning
@@ -195,6 +284,8 @@ groups:
         expr: >-
           max by (job, queue, topic) (lograft_queue_discarded_records)
             - min by (job, queue, topic) (min_over_time(lograft_queue_discarded_records[1h])) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftQueueRecordsDiscarded",alertstate="firing"})
+            unless on (job, queue, topic) lograft_queue_discarded_records and on (job) lograft:incomplete
         labels:
           severity: warning
         annotations:
@@ -202,7 +293,10 @@ groups:
           description: "In the last hour, {{ $value }} records ended without being accepted and without a dead letter."
           runbook: docs/runbooks/LograftQueueRecordsDiscarded.md
       - alert: LograftTransactionOpenTooLong
-        expr: lograft_transaction_oldest_open_seconds > 900
+        expr: >-
+          lograft_transaction_oldest_open_seconds > 900
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftTransactionOpenTooLong",alertstate="firing"})
+            unless on (job, instance) lograft_transaction_oldest_open_seconds and on (job) lograft:incomplete
         for: 1m
         labels:
           severity: warning
@@ -211,8 +305,7 @@ groups:
           description: "It has been open for {{ $value | humanizeDuration }}. Consumers with read_committed cannot read past it."
           runbook: docs/runbooks/LograftTransactionOpenTooLong.md
 
-  - name: lograft-process
-    rules:
+      # The process
       - alert: LograftGarbageCollection
         expr: sum by (job, instance) (rate(jvm_gc_seconds_total{job=~".*lograft.*"}[5m])) > 0.1
         for: 10m
@@ -244,7 +337,10 @@ groups:
           runbook: docs/runbooks/LograftLimitReached.md
 
       - alert: LograftCertificateExpiring
-        expr: lograft_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        expr: >-
+          lograft_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftCertificateExpiring",alertstate="firing"})
+            unless on (job, instance) lograft_tls_certificate_expiry_timestamp_seconds and on (job) lograft:incomplete
         for: 5m
         labels:
           severity: warning
@@ -253,10 +349,25 @@ groups:
           description: "After that, TLS connections to the node fail."
           runbook: docs/runbooks/LograftCertificateExpiring.md
 
-  - name: lograft-connect
-    rules:
+      - alert: LograftCertificateReloadFailed
+        expr: >-
+          lograft_tls_reload_failed == 1
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftCertificateReloadFailed",alertstate="firing"})
+            unless on (job, instance) lograft_tls_reload_failed and on (job) lograft:incomplete
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.instance }} cannot use its changed TLS files"
+          description: "It keeps the earlier certificate until that expires, and may not start again."
+          runbook: docs/runbooks/LograftCertificateReloadFailed.md
+
+      # Connect
       - alert: LograftConnectTaskFailed
-        expr: sum by (job, connector) (kafka_connect_connector_task_status{status="failed"} or kafka_connect_connector_status{status="failed"}) > 0
+        expr: >-
+          sum by (job, connector) (kafka_connect_connector_task_status{status="failed"} or kafka_connect_connector_status{status="failed"}) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftConnectTaskFailed",alertstate="firing"})
+            unless on (job, connector) kafka_connect_connector_status and on (job) lograft:incomplete
         for: 1m
         labels:
           severity: warning
@@ -265,10 +376,24 @@ groups:
           description: "It stays failed until it is restarted."
           runbook: docs/runbooks/LograftConnectTaskFailed.md
 
-  - name: lograft-sql
-    rules:
+      - alert: LograftConnectorCopiesNothing
+        expr: >-
+          sum by (job, connector) (kafka_connect_source_task_source_record_poll_total) == 0
+          and on (job, connector) kafka_connect_connector_task_status{status="running"}
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Source connector {{ $labels.connector }} has read no record"
+          description: "Its tasks have been running for 30 minutes without reading anything."
+          runbook: docs/runbooks/LograftConnectorCopiesNothing.md
+
+      # SQL
       - alert: LograftSqlQueryStalled
-        expr: lograft_sql_query_up == 0
+        expr: >-
+          lograft_sql_query_up == 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftSqlQueryStalled",alertstate="firing"})
+            unless on (job, query) lograft_sql_query_up and on (job) lograft:incomplete
         for: 5m
         labels:
           severity: warning
@@ -288,14 +413,15 @@ groups:
           description: "It could not read or write them, or they arrived after the grace period."
           runbook: docs/runbooks/LograftSqlQueryDropsRecords.md
 
-  - name: lograft-links
-    rules:
+      # Cluster links
       - alert: LograftLinkBehind
         expr: >-
           (max by (job, link) (lograft_link_lag_seconds) > 60
           or max by (job, link) (lograft_link_stopped_partitions) > 0
           or max by (job, link) (lograft_link_problems) > 0)
           unless max by (job, link) (lograft_link_paused) == 1
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftLinkBehind",alertstate="firing"})
+            unless on (job, link) lograft_link_paused and on (job) lograft:incomplete
         for: 5m
         labels:
           severity: warning
@@ -304,10 +430,34 @@ groups:
           description: "It lags, has stopped a partition, or cannot follow a topic or a group."
           runbook: docs/runbooks/LograftLinkBehind.md
 
-  - name: lograft-tiered-storage
-    rules:
+      - alert: LograftLinkPaused
+        expr: >-
+          max by (job, link) (lograft_link_paused) == 1
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftLinkPaused",alertstate="firing"})
+            unless on (job, link) lograft_link_paused and on (job) lograft:incomplete
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster link {{ $labels.link }} is paused"
+          description: "It has copied nothing for an hour."
+          runbook: docs/runbooks/LograftLinkPaused.md
+
+      - alert: LograftLinkMissedRecords
+        expr: sum by (job, link) (increase(lograft_link_missed_offsets_total[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster link {{ $labels.link }} has missed records"
+          description: "In the last hour, the source deleted about {{ $value | humanize }} offsets before they were copied."
+          runbook: docs/runbooks/LograftLinkMissedRecords.md
+
+      # Tiered storage
       - alert: LograftTieredStorageBehind
-        expr: lograft_remote_problems > 0 or lograft_remote_upload_overdue_seconds > 0
+        expr: >-
+          lograft_remote_problems > 0 or lograft_remote_upload_overdue_seconds > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftTieredStorageBehind",alertstate="firing"})
+            unless on (job, instance) lograft_remote_problems and on (job) lograft:incomplete
         for: 10m
         labels:
           severity: warning
@@ -315,3 +465,16 @@ groups:
           summary: "Records of {{ $labels.instance }} do not reach tiered storage"
           description: "Its disks fill, and a restore would lose more than the upload interval."
           runbook: docs/runbooks/LograftTieredStorageBehind.md
+
+      - alert: LograftObjectsLost
+        expr: >-
+          sum by (job) (lograft_remote_lost_objects) > 0
+          or NaN * max without (alertname, alertstate, severity) (ALERTS{alertname="LograftObjectsLost",alertstate="firing"})
+            unless on (job) lograft_remote_lost_objects and on (job) lograft:incomplete
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The object store of {{ $labels.job }} has lost {{ $value | humanize }} objects"
+          description: "Consumers of their records wait, and a restore of their topics fails."
+          runbook: docs/runbooks/LograftObjectsLost.md

@@ -13,6 +13,7 @@ import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AddPartitionsRequest;
 import io.lograft.proto.v1.AddPartitionsResponse;
 import io.lograft.proto.v1.AlterQuorumResponse;
+import io.lograft.proto.v1.BrokerProblem;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
@@ -21,6 +22,8 @@ import io.lograft.proto.v1.DescribeClusterRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.DescribeLimitsRequest;
 import io.lograft.proto.v1.DescribeLimitsResponse;
+import io.lograft.proto.v1.DescribeProblemsRequest;
+import io.lograft.proto.v1.DescribeProblemsResponse;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.proto.v1.DescribeTopicsRequest;
@@ -475,6 +478,17 @@ public final class Admin {
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
                     return answer.reply();
+                });
+    }
+
+    /** What a broker contributes to {@code lograft cluster health}; {@link ErrorCode#UNKNOWN_BROKER} also if it is down. */
+    public CompletableFuture<List<BrokerProblem>> describeProblems(int broker) {
+        DescribeProblemsRequest request =
+                DescribeProblemsRequest.newBuilder().setBroker(broker).build();
+        return call(Rpc.DESCRIBE_PROBLEMS, request, DescribeProblemsResponse::getError, false)
+                .thenApply(answer -> {
+                    Failures.check(answer.reply().getError());
+                    return answer.reply().getProblemsList();
                 });
     }
 

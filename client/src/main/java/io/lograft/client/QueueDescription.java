@@ -14,6 +14,11 @@ public record QueueDescription(GroupDescription group, List<QueuePartition> part
                 .sum();
     }
 
+    /** Whether every leader responded, so that {@link #waiting} is more than a lower bound. */
+    public boolean isWaitingKnown() {
+        return partitions.stream().allMatch(partition -> partition.getWaiting() >= 0);
+    }
+
     public long inFlight() {
         return partitions.stream().mapToLong(QueuePartition::getInFlight).sum();
     }

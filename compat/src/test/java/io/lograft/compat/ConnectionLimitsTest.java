@@ -10,8 +10,8 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusRuntimeException;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.LograftClient;
+import io.lograft.diagnostics.health.BrokerCheck;
 import io.lograft.diagnostics.health.Finding;
-import io.lograft.diagnostics.health.LimitCheck;
 import io.lograft.junit.LograftCluster;
 import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.PublishRequest;
@@ -145,10 +145,11 @@ class ConnectionLimitsTest {
 
     private static List<String> findings(LograftCluster cluster) {
         try (LograftClient operator = LograftClient.connect(cluster.bootstrapServers())) {
-            return LimitCheck.run(
+            return BrokerCheck.run(
                             operator.admin(), operator.admin().describeCluster().join(), Duration.ofSeconds(30))
                     .join()
                     .stream()
+                    .filter(finding -> finding.kind().equals("limit-reached"))
                     .map(Finding::what)
                     .toList();
         }

@@ -153,6 +153,7 @@ class LayersTest {
                         "schema-client",
                         "security",
                         "console",
+                        "diagnostics",
                         "gateway",
                         "kafka",
                         "broker",

@@ -120,8 +120,8 @@ final class MonitoringIT {
         for (Path dashboard : WatchedMetrics.dashboards(monitoring)) {
             wanted.addAll(WatchedMetrics.ofDashboard(dashboard));
         }
-        // This cluster has no TLS; SecureNodesTest finds it on a node's page.
-        wanted.remove("lograft_tls_certificate_expiry_timestamp_seconds");
+        // This cluster has no TLS; SecureNodesTest finds those on a node's page.
+        wanted.removeIf(name -> name.startsWith("lograft_tls_"));
         // Nor has it a link; LinkAdminIT finds those.
         wanted.removeIf(name -> name.startsWith("lograft_link_"));
         awaitAll(wanted, prometheus::names);

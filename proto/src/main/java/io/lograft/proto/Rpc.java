@@ -94,6 +94,8 @@ import io.lograft.proto.v1.DescribeLinksRequest;
 import io.lograft.proto.v1.DescribeLinksResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.proto.v1.DescribeProblemsRequest;
+import io.lograft.proto.v1.DescribeProblemsResponse;
 import io.lograft.proto.v1.DescribeProducersRequest;
 import io.lograft.proto.v1.DescribeProducersResponse;
 import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
@@ -232,6 +234,9 @@ public final class Rpc {
             new CallType<>("lograft.v1.AdminService/Restore");
     public static final CallType<DescribeLimitsRequest, DescribeLimitsResponse> DESCRIBE_LIMITS =
             new CallType<>("lograft.v1.AdminService/DescribeLimits");
+
+    public static final CallType<DescribeProblemsRequest, DescribeProblemsResponse> DESCRIBE_PROBLEMS =
+            new CallType<>("lograft.v1.AdminService/DescribeProblems");
     public static final CallType<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_BROKER =
             new CallType<>("lograft.v1.AdminService/UnregisterBroker");
 

@@ -138,6 +138,7 @@ final class Broker {
         deferred.defer(nodePort, Rpc.JOIN_GROUP);
         deferred.defer(nodePort, Rpc.DESCRIBE_STORAGE);
         deferred.defer(nodePort, Rpc.DESCRIBE_LIMITS);
+        deferred.defer(nodePort, Rpc.DESCRIBE_PROBLEMS);
         deferred.defer(nodePort, Rpc.TRAFFIC);
         deferred.defer(nodePort, Rpc.LINK_PROGRESS);
         deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);

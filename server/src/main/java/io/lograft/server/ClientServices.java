@@ -19,6 +19,7 @@ import io.lograft.server.metrics.KafkaMetrics;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.security.PortTls;
 import io.lograft.server.service.GrpcFrontEnd;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** The table of what is served on the client port, and to the gateways of other nodes on the node port. */
@@ -34,7 +35,7 @@ final class ClientServices {
         this.broker = broker;
         this.parts = parts;
         this.kafkaMetrics = parts.metrics().kafka();
-        setServing(false);
+        setServing(() -> false);
     }
 
     /** Registers everything with a client port. */
@@ -89,9 +90,9 @@ final class ClientServices {
         broker.servePeers(nodePort);
     }
 
-    /** What {@code grpc.health.v1} answers, for the node as a whole and for each of its services. */
-    void setServing(boolean serving) {
-        ServingStatus status = serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+    /** What {@code grpc.health.v1} answers, for the node as a whole and for each of its services. A later call sees a later state. */
+    synchronized void setServing(BooleanSupplier serving) {
+        ServingStatus status = serving.getAsBoolean() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
         MethodTable.publicServices().forEach(service -> health.setStatus(service.getName(), status));
     }

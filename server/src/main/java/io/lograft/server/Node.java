@@ -13,16 +13,24 @@ import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.log.CleanerOptions;
 import io.lograft.dataplane.log.LogStore;
+import io.lograft.diagnostics.health.TierCheck;
 import io.lograft.gateway.Gateway;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.proto.v1.DescribeProblemsResponse;
 import io.lograft.server.console.TrafficService;
 import io.lograft.server.console.WebApplication;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortName;
 import io.lograft.server.grpc.PortUnavailableException;
+import io.lograft.server.health.CertificateProblems;
+import io.lograft.server.health.DiskProblems;
+import io.lograft.server.health.GroupProblems;
+import io.lograft.server.health.LinkProblems;
+import io.lograft.server.health.NodeProblems;
+import io.lograft.server.health.ReplicaProblems;
 import io.lograft.server.http.HttpAnswer;
 import io.lograft.server.http.HttpEndpoint;
 import io.lograft.server.http.HttpPage;
@@ -70,6 +78,7 @@ final class Node {
     private static final Logger LOG = LogManager.getLogger(Node.class);
     private static final long PORT_DRAIN_MS = 500;
     private static final long GATEWAY_DRAIN_MS = 500;
+    private static final long READINESS_INTERVAL_MS = 100;
     private static final long REHEARSAL_MS = 1_000;
 
     private final NodeParts parts;
@@ -277,6 +286,7 @@ final class Node {
                 parts.metrics());
         links = requests.links();
         broker.tier().start(requests.tiers(), parts.threads().links(), parts.metrics());
+        serveProblems(broker, requests, limits);
         broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
         applications.forEach(application -> application.attach(clientServices.forConsole()));
         broker.deferred()
@@ -299,12 +309,13 @@ final class Node {
             voter.listenTo(broker.session());
         });
         broker.onService(serving -> {
-            clientServices.setServing(serving);
+            httpLoop().execute(this::publishReadiness);
             if (serving) {
                 sayReady(broker.view().image().topics().size());
                 inService.complete(null);
             }
         });
+        httpLoop().execute(this::followReadiness);
         broker.view().watch(delta -> live.apply(delta.to()), live::apply);
         try {
             clientPort.start();
@@ -325,6 +336,37 @@ final class Node {
                         >= options.dataDirs().size());
             }
         }
+    }
+
+    private void serveProblems(Broker broker, BrokerApi requests, ReachedLimits limits) {
+        int id = parts.options().nodeId().value();
+        EventLoop http = httpLoop();
+        NodeProblems problems = new NodeProblems(id, http);
+        problems.watch(new DiskProblems(id, store.disks(), parts.directories()::unusable));
+        problems.watch(new ReplicaProblems(id, broker.view()::image, broker.losses()::elections, http.clock()));
+        problems.watch(new GroupProblems(id, parts.metrics().groups()::newest, http.clock()));
+        problems.watch(new LinkProblems(requests.links()::figures, http.clock()));
+        problems.add(() -> TierCheck.findings(id, requests.tiers().status()));
+        problems.add(() -> limits.findings(id));
+        parts.security()
+                .ifPresent(security -> problems.add(new CertificateProblems(id, security::figures, http.clock())));
+        broker.deferred()
+                .serve(
+                        Rpc.DESCRIBE_PROBLEMS,
+                        (request, peer, loop, reply) -> http.execute(() -> {
+                            DescribeProblemsResponse described = problems.describe();
+                            loop.execute(() -> reply.reply(described));
+                        }));
+    }
+
+    /** An interrupted session has no event, and gRPC's health service pushes its status to those who watch it. */
+    private void followReadiness() {
+        publishReadiness();
+        httpLoop().schedule(READINESS_INTERVAL_MS, this::followReadiness);
+    }
+
+    private void publishReadiness() {
+        clientServices.setServing(() -> readiness.reason().isEmpty());
     }
 
     private void open(NamedListener listener) throws PortUnavailableException {
@@ -449,7 +491,7 @@ final class Node {
             LOG.info("Stopping.");
             readiness.stage("the node is stopping");
             if (clientServices != null) {
-                clientServices.setServing(false);
+                publishReadiness();
             }
             if (links != null) {
                 links.close();

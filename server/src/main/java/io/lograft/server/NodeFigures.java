@@ -15,6 +15,7 @@ import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Losses;
 import io.lograft.server.bridge.LossWatch;
+import io.lograft.server.health.ReplicaProblems;
 import io.lograft.server.metrics.DiskMetrics;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
@@ -39,6 +40,7 @@ final class NodeFigures {
     void bind(NodeOptions options) {
         String node = options.nodeId().toString();
         metrics.bindAll(Metric.NODE, into -> into.value(1, node, Version.current()));
+        metrics.bind(Metric.METRICS_DENIED, () -> 0);
     }
 
     void bind(DataPlaneMetrics figures) {
@@ -113,6 +115,11 @@ final class NodeFigures {
         metrics.bind(
                 Metric.PARTITIONS_OFFLINE, () -> count(image.get(), (configs, partition) -> !partition.hasLeader()));
         metrics.bind(Metric.PARTITIONS_DATA_LOST, () -> count(image.get(), LostData::awaitsOperator));
+        metrics.bind(
+                Metric.PARTITIONS_BELOW_FACTOR,
+                () -> ReplicaProblems.belowFactor(image.get()).values().stream()
+                        .mapToLong(ReplicaProblems.Shortfall::partitions)
+                        .sum());
         metrics.bindAll(Metric.LOSSY_ELECTIONS, into -> {
             for (Losses.Election cause : Losses.Election.values()) {
                 into.value((double) broker.losses().elections(cause), LossWatch.label(cause));

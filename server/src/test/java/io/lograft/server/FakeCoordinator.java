@@ -21,6 +21,7 @@ import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.api.group.TransactionRef;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A coordinator that writes down what it hears, and answers when the test says so; groups that begin with "far" live elsewhere. */
 public final class FakeCoordinator implements GroupCoordinator {
@@ -28,11 +29,18 @@ public final class FakeCoordinator implements GroupCoordinator {
     public final List<String> heard = new ArrayList<>();
     public GroupDescription described;
     public List<GroupOffset> offsets = List.of();
+    public List<TopicIdPartition> assigned = List.of();
     /** Named in the list of groups, each with a member; none while the node takes over. */
     public List<String> groups = List.of();
 
     public Member last() {
         return members.get(members.size() - 1);
+    }
+
+    private GroupDescription withOneMember(String group) {
+        var member = new GroupDescription.Member(null, assigned, assigned, null, 1, null, null);
+        return new GroupDescription(
+                group, GroupPhase.STABLE, GroupType.CONSUMER, "consumer", 1, 1, "", List.of(member), offsets, Map.of());
     }
 
     /** True if the group lives here; else the caller is told. */
@@ -84,7 +92,7 @@ public final class FakeCoordinator implements GroupCoordinator {
     @Override
     public void describe(String group, GroupReply<GroupDescription> reply) {
         if (here(group, reply)) {
-            reply.onReply(described);
+            reply.onReply(described != null ? described : withOneMember(group));
         }
     }
 

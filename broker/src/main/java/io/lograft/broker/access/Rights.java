@@ -46,6 +46,7 @@ public final class Rights {
                     PLAN_REASSIGNMENT,
                     DESCRIBE_STORAGE,
                     DESCRIBE_LIMITS,
+                    DESCRIBE_PROBLEMS,
                     DESCRIBE_CLUSTER,
                     DESCRIBE_TOPICS,
                     WATCH_METADATA,

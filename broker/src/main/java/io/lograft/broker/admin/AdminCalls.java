@@ -35,6 +35,8 @@ import io.lograft.proto.v1.DescribeLimitsRequest;
 import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.proto.v1.DescribeProblemsRequest;
+import io.lograft.proto.v1.DescribeProblemsResponse;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.proto.v1.DescribeTopicsResponse;
@@ -285,6 +287,17 @@ public final class AdminCalls {
                                 Rpc.DESCRIBE_STORAGE,
                                 DescribeStorageRequest::getBroker,
                                 error -> DescribeStorageResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.DESCRIBE_PROBLEMS,
+                        RequestKind.DESCRIBE_PROBLEMS,
+                        request -> Resource.cluster(),
+                        DescribeProblemsResponse::getError,
+                        brokers.passedOn(
+                                Rpc.DESCRIBE_PROBLEMS,
+                                DescribeProblemsRequest::getBroker,
+                                error -> DescribeProblemsResponse.newBuilder()
                                         .setError(error)
                                         .build())),
                 new Call<>(

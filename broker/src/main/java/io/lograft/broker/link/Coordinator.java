@@ -103,6 +103,11 @@ final class Coordinator {
             List<Source.Topic> topics = found.topics().values().stream()
                     .filter(topic -> choice.copies(topic.name()) || owned.contains(topic.name()))
                     .toList();
+            if (topics.isEmpty() && owned.isEmpty() && link.stored().getPromotedCount() == 0) {
+                report.accept("the pattern " + Values.shown(choice.pattern())
+                        + " matches no topic that the link can see at the source, so it copies nothing;"
+                        + " check the pattern and the link's rights there");
+            }
             owned.stream()
                     .filter(name -> !found.topics().containsKey(name))
                     .sorted()

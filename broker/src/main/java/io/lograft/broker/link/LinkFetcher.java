@@ -51,6 +51,7 @@ final class LinkFetcher {
     private double throttledUntilMs;
     private long nextWarningMs = Long.MIN_VALUE;
     private long copiedBytes;
+    private long missedOffsets;
     private boolean closed;
 
     LinkFetcher(LocalCluster cluster, FetchBudget budget, StoredLink stored) {
@@ -79,6 +80,15 @@ final class LinkFetcher {
 
     Collection<PartitionCopy> partitions() {
         return partitions.values();
+    }
+
+    long missedOffsets() {
+        return missedOffsets;
+    }
+
+    /** The source has deleted so many offsets before they were copied. */
+    void onMissed(long offsets) {
+        missedOffsets += offsets;
     }
 
     long copiedBytes() {

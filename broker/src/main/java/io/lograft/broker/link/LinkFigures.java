@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
 import io.lograft.proto.v1.MirrorPartition;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -8,14 +9,21 @@ import java.util.TreeMap;
  * One link on one broker, for the metrics.
  *
  * @param topics those with a partition that the broker leads
- * @param problems how many its coordinator has; 0 on other brokers
+ * @param problems those of its coordinator; empty on other brokers
+ * @param missedOffsets those that the source deleted before this broker had copied them
  */
 public record LinkFigures(
-        String link, boolean paused, Map<String, Lag> topics, int stoppedPartitions, int problems, long copiedBytes) {
-    /** The sum of the partitions' offsets, and the greatest of their times. */
-    public record Lag(long records, long ms) {
+        String link,
+        boolean paused,
+        Map<String, Lag> topics,
+        int stoppedPartitions,
+        List<String> problems,
+        long copiedBytes,
+        long missedOffsets) {
+    /** The sum of the partitions' offsets, and the greatest of their times. If {@code unknown}, the sum is a lower bound. */
+    public record Lag(long records, long ms, boolean unknown) {
         Lag plus(Lag other) {
-            return new Lag(records + other.records, Math.max(ms, other.ms));
+            return new Lag(records + other.records, Math.max(ms, other.ms), unknown || other.unknown);
         }
     }
 
@@ -25,7 +33,10 @@ public record LinkFigures(
             MirrorPartition state = copy.progress().getState();
             topics.merge(
                     copy.name().topic(),
-                    new Lag(Math.max(0, state.getSourceEndOffset() - state.getEndOffset()), state.getLagMs()),
+                    new Lag(
+                            Math.max(0, state.getSourceEndOffset() - state.getEndOffset()),
+                            state.getLagMs(),
+                            state.getLagUnknown()),
                     Lag::plus);
         }
         return new LinkFigures(
@@ -35,7 +46,8 @@ public record LinkFigures(
                 (int) link.partitions().stream()
                         .filter(PartitionCopy::isStopped)
                         .count(),
-                coordinator.problems().size(),
-                link.copiedBytes());
+                coordinator.problems(),
+                link.copiedBytes(),
+                link.missedOffsets());
     }
 }

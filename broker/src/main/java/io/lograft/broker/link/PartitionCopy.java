@@ -31,6 +31,7 @@ final class PartitionCopy {
     private static final long RETRY_MIN_MS = 20;
     private static final long RETRY_MAX_MS = 1_000;
     private static final long COMPLETION_NOTE_MIN_MS = 1_000;
+    private static final long SILENCE_MAX_MS = 5_000;
     private static final long LOWER_EPOCH_MAX_MS = 30_000;
 
     private final LinkFetcher link;
@@ -49,6 +50,7 @@ final class PartitionCopy {
     private long logEnd = -1;
     private long sourceEnd = -1;
     private long caughtUpAtMs;
+    private long heardAtMs;
     private long uncommittedBytes;
     private long lowerEpochSinceMs = Long.MAX_VALUE;
 
@@ -92,6 +94,7 @@ final class PartitionCopy {
                                         ? 0
                                         : cluster.nowMs() - caughtUpAtMs)
                         .setCopying(attempt != null)
+                        .setLagUnknown(attempt == null || sourceEnd < 0 || cluster.nowMs() - heardAtMs > SILENCE_MAX_MS)
                         .setProblem(problem))
                 .build();
     }
@@ -315,6 +318,7 @@ final class PartitionCopy {
                         + ", which were not copied; if its topic was recreated, delete the copy to mirror it again;"
                         + " if retention deleted them, resume with " + LinkChanges.SKIP_FLAG);
             }
+            link.onMissed(sourceStart - tail.end());
             LOG.warn(
                     "The source of link '{}' has deleted {} of {} before they were copied.",
                     link.name(),
@@ -398,6 +402,7 @@ final class PartitionCopy {
 
         private CompletableFuture<Void> onTaken(Source.Fetched fetched, long askedAtMs) {
             problem = "";
+            heardAtMs = cluster.nowMs();
             sourceEnd = Math.max(fetched.highWatermark(), tail.end());
             sourceStart = Math.max(sourceStart, fetched.start());
             if (awaitedEnd < 0) {

@@ -77,6 +77,7 @@ record Progress(ClusterImage image, Map<TopicIdPartition, LeaderProgress> partit
                     .orElse(MirrorPartition.newBuilder()
                             .setPartition(index)
                             .setSourceEndOffset(-1)
+                            .setLagUnknown(true)
                             .setProblem("its leader has not reported"));
             String stopped = LinksImage.partition(mirror, index).getStopped();
             if (!stopped.isEmpty()) {
@@ -88,6 +89,7 @@ record Progress(ClusterImage image, Map<TopicIdPartition, LeaderProgress> partit
             }
             described
                     .addPartitions(partition)
+                    .setLagUnknown(described.getLagUnknown() || partition.getLagUnknown())
                     .setLagRecords(described.getLagRecords()
                             + Math.max(0, partition.getSourceEndOffset() - partition.getEndOffset()))
                     .setLagMs(Math.max(described.getLagMs(), partition.getLagMs()));

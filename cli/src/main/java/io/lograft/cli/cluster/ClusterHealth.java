@@ -12,9 +12,6 @@ import io.lograft.client.ClusterDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Health;
-import io.lograft.diagnostics.health.LimitCheck;
-import io.lograft.diagnostics.health.TierCheck;
-import io.lograft.diagnostics.health.TransactionCheck;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
@@ -25,22 +22,24 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code lograft cluster health}. */
 @Command(
         name = "health",
         description = {
-            "Report whether the cluster is healthy, degraded or critical, with causes and next steps.",
+            "Report whether the cluster is healthy, degraded, critical or unknown, with causes and next steps.",
             "Exits with 0 if healthy, 1 if not, 3 if no node responds. Hints do not affect the result."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft cluster health",
             "  lograft cluster health --watch",
+            "  lograft cluster health --for-restart",
             "  lograft cluster health --output json"
         })
 public final class ClusterHealth implements Callable<Integer> {
-    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
     @Mixin
     private ConnectionOptions target;
@@ -51,7 +50,12 @@ public final class ClusterHealth implements Callable<Integer> {
     @Mixin
     private WatchOption watch;
 
-    private boolean healthy;
+    @Option(
+            names = "--for-restart",
+            description = "Exit with 0 if it is safe to restart one node, even if a feature has a problem.")
+    private boolean forRestart;
+
+    private boolean passed;
 
     @Override
     public Integer call() throws Exception {
@@ -60,18 +64,13 @@ public final class ClusterHealth implements Callable<Integer> {
             watch.print(out -> {
                 ClusterDescription cluster = connection.describeWithQuorum();
                 List<TopicDescription> topics = admin.describeTopics().join();
-                var limits = LimitCheck.run(admin, cluster, CHECK_TIMEOUT);
-                var tiers = TierCheck.run(admin, cluster, CHECK_TIMEOUT);
-                Health health = Health.of(cluster, topics)
-                        .with(tiers.join())
-                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), CHECK_TIMEOUT)
-                                .join())
-                        .with(limits.join());
-                healthy = health.isHealthy();
+                Health health = Health.check(admin, cluster, topics, new SystemClock().wallMs(), CHECK_TIMEOUT)
+                        .join();
+                passed = forRestart ? health.isSafeToRestart() : health.isHealthy();
                 print(out, health);
             });
         }
-        return healthy ? ExitCode.DONE : ExitCode.FAILED;
+        return passed ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     private void print(PrintStream out, Health health) throws IOException {
@@ -81,14 +80,19 @@ public final class ClusterHealth implements Callable<Integer> {
         }
         out.println(health.verdict());
         for (Finding finding : health.findings()) {
-            out.println(word(finding) + ": " + finding.what());
+            out.println(word(finding) + ": " + Terminal.printable(finding.what()));
             out.println("  next: " + finding.next());
+        }
+        if (!health.isHealthy()) {
+            out.println(
+                    health.isSafeToRestart() ? "It is safe to restart a node." : "It is not safe to restart a node.");
         }
     }
 
     private static void write(JsonGenerator json, Health health) throws IOException {
         json.writeStartObject();
         json.writeStringField("verdict", health.verdict());
+        json.writeBooleanField("safeToRestart", health.isSafeToRestart());
         json.writeArrayFieldStart("findings");
         for (Finding finding : health.findings()) {
             json.writeStartObject();
@@ -96,6 +100,7 @@ public final class ClusterHealth implements Callable<Integer> {
             json.writeStringField("kind", finding.kind());
             json.writeStringField("what", finding.what());
             json.writeStringField("next", finding.next());
+            json.writeBooleanField("blocksRestart", finding.blocksRestart());
             json.writeEndObject();
         }
         json.writeEndArray();

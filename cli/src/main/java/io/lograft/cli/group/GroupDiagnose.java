@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         name = "diagnose",
         description = {
             "Explain why a group lags, with evidence for each cause.",
-            "The causes are no-members, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota and slow-consumers; for a queue also full-window, hot-key, unreadable-records and dead-letters-blocked."
+            "The causes are no-members, no-commits, no-leader, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota and slow-consumers; for a queue also full-window, hot-key, unreadable-records and dead-letters-blocked."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft group diagnose radar", "  lograft group diagnose radar --window 1m --output json"})
@@ -88,9 +88,9 @@ public final class GroupDiagnose implements Callable<Integer> {
     private static void write(JsonGenerator json, Diagnosis diagnosis) throws IOException {
         json.writeStartObject();
         json.writeStringField("group", diagnosis.group());
-        json.writeNumberField("lag", diagnosis.lag());
+        json.writeObjectField("lag", diagnosis.lag());
         json.writeNumberField("seconds", diagnosis.seconds());
-        json.writeBooleanField("behind", diagnosis.behind());
+        json.writeObjectField("behind", diagnosis.behind());
         json.writeStringField("summary", diagnosis.summary());
         json.writeArrayFieldStart("causes");
         for (Diagnosis.Cause cause : diagnosis.causes()) {

@@ -85,8 +85,7 @@ final class GroupReport {
      */
     static void printLag(
             PrintStream out, String group, List<GroupPartition> positions, Map<TopicPartition, Long> behindMs) {
-        long lag = lag(positions);
-        out.println("group " + group + ": " + (lag == 1 ? "1 record" : lag + " records") + " behind"
+        out.println("group " + group + ": " + summary(positions)
                 + behindMs.values().stream()
                         .max(Long::compare)
                         .map(ms -> ", the first unread one was written " + Durations.seconds(ms) + " ago")
@@ -105,8 +104,15 @@ final class GroupReport {
         table.print(out);
     }
 
-    static long lag(List<GroupPartition> positions) {
-        return positions.stream().mapToLong(each -> each.lag().orElse(0)).sum();
+    private static String summary(List<GroupPartition> positions) {
+        long lag = GroupPartition.knownLag(positions);
+        long unknown = positions.stream().filter(GroupPartition::isLagUnknown).count();
+        String behind = (lag == 1 ? "1 record" : lag + " records") + " behind";
+        if (unknown == 0) {
+            return behind;
+        }
+        return (lag == 0 ? "lag unknown" : "at least " + behind) + " (" + unknown
+                + (unknown == 1 ? " partition has" : " partitions have") + " no leader or no committed offset)";
     }
 
     private static Long lag(GroupPartition position) {
@@ -134,7 +140,9 @@ final class GroupReport {
             throws IOException {
         json.writeStartObject();
         json.writeStringField("group", group);
-        json.writeNumberField("lag", lag(positions));
+        long lag = GroupPartition.knownLag(positions);
+        json.writeObjectField("lag", positions.stream().anyMatch(GroupPartition::isLagUnknown) ? null : lag);
+        json.writeNumberField("lagAtLeast", lag);
         write(json, positions, behindMs);
         json.writeEndObject();
     }

@@ -65,7 +65,7 @@ public final class LinkPromote implements Callable<Integer> {
                 json.writeEndObject();
             });
         } else if (force) {
-            LinkReport.printTopics(promoted.getTopicsList(), true);
+            LinkReport.printTopics(promoted.getTopicsList(), true, false);
         }
         LinkReport.warn(promoted.getWarningsList());
         // The response names the topics of earlier promotions too, without their partitions.
@@ -84,11 +84,14 @@ public final class LinkPromote implements Callable<Integer> {
     private static String losses(List<MirrorTopic> topics) {
         long unknown = topics.stream()
                 .flatMap(topic -> topic.getPartitionsList().stream())
-                .filter(partition -> partition.getSourceEndOffset() < 0)
+                .filter(partition -> partition.getLagUnknown() || partition.getSourceEndOffset() < 0)
                 .count();
-        return "at least "
-                + topics.stream().mapToLong(MirrorTopic::getLagRecords).sum()
-                + " offsets are missing, and so is whatever the source took during a partition's lag"
-                + (unknown == 0 ? "" : "; for " + unknown + " partitions the source's end and the lag are unknown");
+        long known = topics.stream().mapToLong(MirrorTopic::getLagRecords).sum();
+        if (unknown == 0) {
+            return known + " offsets were not copied yet, and whatever the source takes from now on stays there";
+        }
+        return "how many records are missing is unknown, because the source's end is unknown for " + unknown
+                + " partitions; whatever it took during their lag is missing"
+                + (known == 0 ? "" : ", and so are at least " + known + " earlier offsets");
     }
 }

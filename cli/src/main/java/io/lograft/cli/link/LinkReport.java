@@ -1,6 +1,7 @@
 package io.lograft.cli.link;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lograft.cli.output.Counts;
 import io.lograft.cli.output.Durations;
 import io.lograft.cli.output.Table;
 import io.lograft.proto.v1.ClusterLink;
@@ -31,7 +32,7 @@ final class LinkReport {
                     link.getLink().getPaused() ? "paused" : "running",
                     topics.size() - promoted,
                     promoted,
-                    topics.stream().mapToLong(MirrorTopic::getLagRecords).sum(),
+                    lag(topics),
                     link.getProblemsCount()
                             + topics.stream()
                                     .filter(topic -> !topic.getProblem().isEmpty())
@@ -40,7 +41,7 @@ final class LinkReport {
         table.print(System.out);
     }
 
-    static void printTopics(List<MirrorTopic> topics, boolean byPartition) {
+    static void printTopics(List<MirrorTopic> topics, boolean byPartition, boolean paused) {
         Table table = byPartition
                 ? new Table("TOPIC", "PARTITION", "END", "SOURCE-END", "LAG-TIME", "PROBLEM")
                 : new Table("TOPIC", "STATE", "LAG", "LAG-TIME", "PROBLEM");
@@ -57,8 +58,8 @@ final class LinkReport {
             } else {
                 table.row(
                         topic.getName(),
-                        state(topic),
-                        topic.getLagRecords(),
+                        paused && topic.getState() == MirrorState.MIRROR_STATE_MIRRORING ? "paused" : state(topic),
+                        lag(List.of(topic)),
                         Durations.coarse(topic.getLagMs()),
                         topic.getProblem());
             }
@@ -96,7 +97,8 @@ final class LinkReport {
             json.writeStartObject();
             json.writeStringField("name", topic.getName());
             json.writeStringField("state", state(topic));
-            json.writeNumberField("lagRecords", topic.getLagRecords());
+            json.writeObjectField("lagRecords", topic.getLagUnknown() ? null : topic.getLagRecords());
+            json.writeNumberField("lagRecordsAtLeast", topic.getLagRecords());
             json.writeNumberField("lagMs", topic.getLagMs());
             json.writeStringField("problem", topic.getProblem().isEmpty() ? null : topic.getProblem());
             json.writeArrayFieldStart("partitions");
@@ -121,8 +123,14 @@ final class LinkReport {
         json.writeArray(texts.toArray(String[]::new), 0, texts.size());
     }
 
+    private static Object lag(List<MirrorTopic> topics) {
+        return Counts.shown(
+                topics.stream().mapToLong(MirrorTopic::getLagRecords).sum(),
+                topics.stream().noneMatch(MirrorTopic::getLagUnknown));
+    }
+
     private static @Nullable Long sourceEnd(MirrorPartition partition) {
-        return partition.getSourceEndOffset() < 0 ? null : partition.getSourceEndOffset();
+        return partition.getLagUnknown() || partition.getSourceEndOffset() < 0 ? null : partition.getSourceEndOffset();
     }
 
     private static String state(MirrorTopic topic) {

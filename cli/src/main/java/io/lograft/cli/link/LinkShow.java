@@ -51,7 +51,10 @@ public final class LinkShow implements Callable<Integer> {
         } else {
             LinkReport.printLinks(found);
             System.out.println();
-            LinkReport.printTopics(found.get(0).getTopicsList(), partitions);
+            LinkReport.printTopics(
+                    found.get(0).getTopicsList(),
+                    partitions,
+                    found.get(0).getLink().getPaused());
             LinkReport.printTexts("problem", found.get(0).getProblemsList());
         }
         return ExitCode.DONE;

@@ -75,7 +75,8 @@ public final class QueueDescribe implements Callable<Integer> {
     static void writeTotals(JsonGenerator json, QueueDescription queue) throws IOException {
         json.writeStringField("name", queue.group().group());
         json.writeNumberField("workers", queue.group().members().size());
-        json.writeNumberField("waiting", queue.waiting());
+        json.writeObjectField("waiting", queue.isWaitingKnown() ? queue.waiting() : null);
+        json.writeNumberField("waitingAtLeast", queue.waiting());
         json.writeNumberField("inFlight", queue.inFlight());
         json.writeNumberField("delayed", queue.delayed());
         json.writeNumberField("dead", queue.dead());

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.output.Counts;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Table;
 import io.lograft.client.GroupSummary;
@@ -71,7 +72,7 @@ public final class QueueList implements Callable<Integer> {
             queues.forEach(queue -> table.row(
                     queue.group().group(),
                     queue.group().members().size(),
-                    queue.waiting(),
+                    Counts.shown(queue.waiting(), queue.isWaitingKnown()),
                     queue.inFlight(),
                     queue.delayed(),
                     queue.dead()));

@@ -43,7 +43,7 @@ final class GroupReportTest {
                 new GroupPartition(SECOND, 3L, 0, 3L, null),
                 new GroupPartition(new TopicPartition("flights", 2), 5L, 0, null, null));
         assertEquals("""
-                group radar: 4 records behind, the first unread one was written 2.5 s ago
+                group radar: at least 4 records behind (1 partition has no leader or no committed offset), the first unread one was written 2.5 s ago
                 TOPIC    PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  BEHIND
                 flights  0          10              14              4    2.5 s
                 flights  1          3               3               0    -
@@ -55,7 +55,7 @@ final class GroupReportTest {
     void deletedRecordsAreNoLag() {
         assertEquals(
                 2,
-                GroupReport.lag(List.of(
+                GroupPartition.knownLag(List.of(
                         new GroupPartition(FIRST, 1L, 12, 14L, null), new GroupPartition(SECOND, 1L, 3, 3L, null))));
     }
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.client.LograftClient;
 import io.lograft.compat.Programs;
+import io.lograft.diagnostics.health.BrokerCheck;
 import io.lograft.diagnostics.health.Finding;
-import io.lograft.diagnostics.health.LimitCheck;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.Credentials;
 import java.io.IOException;
@@ -103,7 +103,8 @@ class LoginsIT {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertEquals(
                             List.of("broker 1 refuses logins from addresses that have had too many failed ones"),
-                            LimitCheck.run(operator.admin(), description, Duration.ofSeconds(30)).join().stream()
+                            BrokerCheck.run(operator.admin(), description, Duration.ofSeconds(30)).join().stream()
+                                    .filter(finding -> finding.kind().equals("limit-reached"))
                                     .map(Finding::what)
                                     .toList()));
         } finally {

@@ -9,9 +9,6 @@ import io.lograft.client.PartitionDescription;
 import io.lograft.client.QuorumDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.diagnostics.health.Health;
-import io.lograft.diagnostics.health.LimitCheck;
-import io.lograft.diagnostics.health.TierCheck;
-import io.lograft.diagnostics.health.TransactionCheck;
 import io.lograft.diagnostics.lag.LogRanges;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The responses about the cluster and its topics. The component names are the fields of the JSON. */
 final class ClusterViews {
     /** Short, so that the overview keeps up with a failover. */
-    private static final Duration CHECK_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(1);
 
     private ClusterViews() {}
 
@@ -35,9 +32,9 @@ final class ClusterViews {
             List<Broker> brokers,
             List<Topic> topics) {}
 
-    record Verdict(String verdict, List<Reason> findings) {}
+    record Verdict(String verdict, boolean safeToRestart, List<Reason> findings) {}
 
-    record Reason(String severity, String kind, String what, String next) {}
+    record Reason(String severity, String kind, String what, String next, boolean blocksRestart) {}
 
     record Quorum(int leader, long term, List<Voter> voters) {}
 
@@ -65,13 +62,8 @@ final class ClusterViews {
             if (!withHealth) {
                 return cluster.thenApply(described -> overview(described, topics, null));
             }
-            var transactions = TransactionCheck.run(admin, topics, wallMs, CHECK_TIMEOUT);
-            return cluster.thenCompose(described -> LimitCheck.run(admin, described, CHECK_TIMEOUT)
-                    .thenApply(Health.of(described, topics)::with)
-                    .thenCombine(TierCheck.run(admin, described, CHECK_TIMEOUT), Health::with)
-                    .thenCombine(
-                            transactions,
-                            (health, findings) -> overview(described, topics, verdict(health.with(findings)))));
+            return cluster.thenCompose(described -> Health.check(admin, described, topics, wallMs, CHECK_TIMEOUT)
+                    .thenApply(health -> overview(described, topics, verdict(health))));
         });
     }
 
@@ -82,7 +74,10 @@ final class ClusterViews {
                 cluster.controllerId(),
                 verdict,
                 cluster.quorum().map(ClusterViews::quorum).orElse(null),
-                cluster.brokers().stream().map(ClusterViews::broker).toList(),
+                cluster.brokers().stream()
+                        .map(broker -> broker(
+                                broker, verdict == null || cluster.quorum().isPresent()))
+                        .toList(),
                 topics.stream().map(ClusterViews::topic).toList());
     }
 
@@ -110,9 +105,14 @@ final class ClusterViews {
     private static Verdict verdict(Health health) {
         return new Verdict(
                 health.verdict(),
+                health.isSafeToRestart(),
                 health.findings().stream()
-                        .map(finding ->
-                                new Reason(word(finding.severity()), finding.kind(), finding.what(), finding.next()))
+                        .map(finding -> new Reason(
+                                word(finding.severity()),
+                                finding.kind(),
+                                finding.what(),
+                                finding.next(),
+                                finding.blocksRestart()))
                         .toList());
     }
 
@@ -126,7 +126,11 @@ final class ClusterViews {
                         .toList());
     }
 
-    private static Broker broker(BrokerDescription broker) {
+    /** Without a controller, the metadata no longer follows which brokers are in service. */
+    private static Broker broker(BrokerDescription broker, boolean isCurrent) {
+        if (!isCurrent) {
+            return new Broker(broker.id(), broker.address().toString(), broker.rack(), "unknown");
+        }
         String serving = broker.shuttingDown() ? "shutting down" : "in service";
         String running = broker.maintenance() == Maintenance.NONE ? serving : word(broker.maintenance());
         return new Broker(

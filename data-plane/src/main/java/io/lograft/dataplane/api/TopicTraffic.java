@@ -7,6 +7,12 @@ package io.lograft.dataplane.api;
  * @param producedRecords records in them
  * @param fetchedBytes bytes of batches handed to readers
  * @param fetchedRecords records that readers advanced by
+ * @param fetchesBelowStart fetches for an offset that was already deleted
  */
 public record TopicTraffic(
-        String topic, long producedBytes, long producedRecords, long fetchedBytes, long fetchedRecords) {}
+        String topic,
+        long producedBytes,
+        long producedRecords,
+        long fetchedBytes,
+        long fetchedRecords,
+        long fetchesBelowStart) {}

@@ -36,6 +36,10 @@ final class PartitionGauges {
         ofTopic.fetchedRecords.add(records);
     }
 
+    void fetchedBelowStart() {
+        ofTopic.fetchesBelowStart.increment();
+    }
+
     void leading(int isr, int replicas, int minInsyncReplicas) {
         set(true, isr < replicas, isr < minInsyncReplicas, offline);
     }

@@ -199,6 +199,10 @@ final class ReplicaReads {
     }
 
     private void endOutOfRange(Subscription subscription, String message) {
+        // Offset 0 usually means "from the beginning", wherever that is.
+        if (epochStart != FOLLOWING && subscription.offset() > 0 && subscription.offset() < log.startOffset()) {
+            gauges.fetchedBelowStart();
+        }
         endAtWrongPosition(
                 subscription,
                 new End(

@@ -9,9 +9,15 @@ final class TopicCounters {
     final LongAdder producedRecords = new LongAdder();
     final LongAdder fetchedBytes = new LongAdder();
     final LongAdder fetchedRecords = new LongAdder();
+    final LongAdder fetchesBelowStart = new LongAdder();
 
     TopicTraffic traffic(String topic) {
         return new TopicTraffic(
-                topic, producedBytes.sum(), producedRecords.sum(), fetchedBytes.sum(), fetchedRecords.sum());
+                topic,
+                producedBytes.sum(),
+                producedRecords.sum(),
+                fetchedBytes.sum(),
+                fetchedRecords.sum(),
+                fetchesBelowStart.sum());
     }
 }

@@ -1,14 +1,18 @@
 package io.lograft.diagnostics.health;
 
+import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.ClusterDescription;
 import io.lograft.client.Maintenance;
 import io.lograft.client.QuorumDescription.VoterDescription;
 import io.lograft.client.TopicDescription;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +26,14 @@ public record Health(List<Finding> findings) {
         findings = findings.stream()
                 .sorted(Comparator.comparing(Finding::severity).reversed())
                 .toList();
+    }
+
+    /** The whole check, as the command and the console show it. {@code limit} is for each question to a broker. */
+    public static CompletableFuture<Health> check(
+            Admin admin, ClusterDescription cluster, List<TopicDescription> topics, long wallMs, Duration limit) {
+        return BrokerCheck.run(admin, cluster, limit)
+                .thenApply(of(cluster, topics)::with)
+                .thenCombine(TransactionCheck.run(admin, topics, wallMs, limit), Health::with);
     }
 
     /** Judges what the cluster says of itself. */
@@ -51,11 +63,13 @@ public record Health(List<Finding> findings) {
         return findings.isEmpty() || findings.get(0).severity() == Severity.HINT;
     }
 
-    /** {@code healthy}, {@code degraded} or {@code critical}. */
+    /** Whether one node can be restarted without putting more at risk than the replication factors allow. */
+    public boolean isSafeToRestart() {
+        return findings.stream().noneMatch(Finding::blocksRestart);
+    }
+
+    /** {@code healthy}, {@code unknown}, {@code degraded} or {@code critical}. */
     public String verdict() {
-        if (isHealthy()) {
-            return "healthy";
-        }
-        return findings.get(0).severity() == Severity.CRITICAL ? "critical" : "degraded";
+        return isHealthy() ? "healthy" : findings.get(0).severity().name().toLowerCase(Locale.ROOT);
     }
 }

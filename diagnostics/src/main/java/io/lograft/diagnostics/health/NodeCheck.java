@@ -14,6 +14,9 @@ final class NodeCheck {
     /** Voters hear from their leader several times a second. */
     static final long SILENT_MS = 2_000;
 
+    /** As in the alert LograftRaftFollowerBehind. */
+    private static final long BEHIND_ENTRIES_MAX = 1_000;
+
     private final ClusterDescription cluster;
     private final List<Finding> findings;
 
@@ -49,6 +52,16 @@ final class NodeCheck {
                                     ? "the controller survives the loss of " + spare + " more"
                                     : "if one more is lost, there is no controller"),
                     restart(List.of(voter.id()))));
+        }
+        for (VoterDescription voter : quorum.voters()) {
+            long behind = quorum.commitIndex() - voter.commitIndex();
+            if (!missing.contains(voter) && behind > BEHIND_ENTRIES_MAX) {
+                findings.add(new Finding(
+                        Severity.DEGRADED,
+                        "voter-behind",
+                        "voter " + voter.id() + " lacks " + behind + " entries of the metadata",
+                        "lograft cluster describe"));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.PartitionDescription;
 import io.lograft.client.TopicDescription;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,9 +30,10 @@ final class PartitionCheck {
     }
 
     void run() {
-        for (TopicDescription topic : topics) {
-            topic.partitions().forEach(partition -> sort(topic, partition));
-        }
+        // A finding names only its first partitions, and those of users' topics say more.
+        topics.stream()
+                .sorted(Comparator.comparing(topic -> topic.name().startsWith("_")))
+                .forEach(topic -> topic.partitions().forEach(partition -> sort(topic, partition)));
         if (!dataLost.isEmpty()) {
             findings.add(new Finding(
                     Severity.CRITICAL,

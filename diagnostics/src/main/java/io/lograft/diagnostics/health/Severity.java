@@ -4,7 +4,9 @@ package io.lograft.diagnostics.health;
 public enum Severity {
     /** Everything works; something could be better. */
     HINT,
-    /** Everything works, with less in reserve than it should have. */
+    /** Something could not be checked. */
+    UNKNOWN,
+    /** Redundancy is missing, or a feature does not do its work. */
     DEGRADED,
     /** Some records cannot be written or read now, or nothing can be changed. */
     CRITICAL

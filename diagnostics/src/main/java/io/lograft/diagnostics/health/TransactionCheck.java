@@ -24,15 +24,15 @@ public final class TransactionCheck {
     private static final long GRACE_MS = 10_000;
 
     private static final int PRODUCERS_MAX = 20;
-    private static final List<Finding> UNCHECKED = List.of(new Finding(
-            Severity.HINT,
+    private static final List<Finding> UNCHECKED = List.of(Finding.ofFeature(
+            Severity.UNKNOWN,
             "transactions-unchecked",
             "open transactions were not checked, because not every node reported them",
             "lograft transaction list --open"));
 
     private TransactionCheck() {}
 
-    /** Reports the oldest transactions. A node that does not answer within the limit, or has no transactions, does not fail the check. */
+    /** Reports the oldest transactions. It never fails: a node that does not answer within the limit is a finding. */
     public static CompletableFuture<List<Finding>> run(
             Admin admin, List<TopicDescription> topics, long wallMs, Duration limit) {
         if (topics.stream().noneMatch(topic -> topic.name().equals(TransactionDescription.STATE_TOPIC))) {
@@ -104,16 +104,15 @@ public final class TransactionCheck {
             if (owner.producerId() == oldest.producerId()
                     && owner.state().isOpen()
                     && owner.startedAtMs() < oldest.transactionStartedAtMs() + GRACE_MS) {
-                String id =
-                        "'" + owner.transactionalId().replaceAll("\\p{Cc}", "?").replace("'", "'\\''") + "'";
-                return new Finding(
+                String id = Finding.quoted(owner.transactionalId());
+                return Finding.ofFeature(
                         ageMs > owner.timeoutMs() + GRACE_MS ? Severity.DEGRADED : Severity.HINT,
                         "transaction-open",
                         "transaction " + id + effect + "; its timeout is " + coarse(owner.timeoutMs()),
                         "lograft transaction describe " + id);
             }
         }
-        return new Finding(
+        return Finding.ofFeature(
                 Severity.CRITICAL,
                 "transaction-hanging",
                 "a transaction of producer " + oldest.producerId() + effect + ", and no coordinator has it open",

@@ -1,5 +1,6 @@
 package io.lograft.diagnostics.lag;
 
+import io.lograft.base.TopicPartition;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -19,10 +20,19 @@ final class Evidence {
         long lag = Flow.sum(flows, Flow::lag);
         return number((double) lag)
                 + (lag == 1 ? " record in " : " records in ")
-                + flows.stream()
+                + named(flows.stream().map(Flow::partition).toList());
+    }
+
+    static String named(List<TopicPartition> partitions) {
+        return partitions.stream()
                         .limit(NAMED_MAX)
-                        .map(flow -> flow.partition().toString())
+                        .map(TopicPartition::toString)
                         .collect(Collectors.joining(", "))
-                + (flows.size() > NAMED_MAX ? " and " + (flows.size() - NAMED_MAX) + " more partitions" : "");
+                + (partitions.size() > NAMED_MAX ? " and " + (partitions.size() - NAMED_MAX) + " more partitions" : "");
+    }
+
+    static String withoutLeader(List<TopicPartition> partitions) {
+        return "no leader answers for " + named(partitions)
+                + ", so nothing can be read there; see `lograft cluster health`";
     }
 }

@@ -2,6 +2,7 @@ package io.lograft.diagnostics.lag;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.GroupMemberDescription;
+import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,16 @@ public record GroupPartition(
         long logStart,
         @Nullable Long logEnd,
         @Nullable GroupMemberDescription member) {
+    /** The sum of the lags that are known. */
+    public static long knownLag(List<GroupPartition> positions) {
+        return positions.stream().mapToLong(each -> each.lag().orElse(0)).sum();
+    }
+
+    /** Whether it may have records to read that {@link #lag} does not count. An empty partition has none, even without an offset. */
+    public boolean isLagUnknown() {
+        return logEnd == null || (committed == null && logEnd > logStart);
+    }
+
     /** How many offsets are left to read; empty if either end is not known. */
     public OptionalLong lag() {
         return committed == null || logEnd == null

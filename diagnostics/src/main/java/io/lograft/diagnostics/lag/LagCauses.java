@@ -46,25 +46,51 @@ final class LagCauses {
         if (behind) {
             found.find(quotas);
         }
-        List<String> skipped = new ArrayList<>(unchecked);
-        Set<TopicPartition> examined = found.flows.stream().map(Flow::partition).collect(Collectors.toSet());
-        after.partitions().stream()
-                .filter(position -> !examined.contains(position.partition())
-                        && Objects.requireNonNullElse(position.logEnd(), Long.MAX_VALUE) > position.logStart())
-                .findFirst()
-                .ifPresent(position -> skipped.add(
-                        "partitions without a leader or a committed offset, such as " + position.partition()));
-        long lag = after.partitions().stream()
-                .mapToLong(position -> position.lag().orElse(0))
-                .sum();
+        List<GroupPartition> unknown =
+                after.partitions().stream().filter(GroupPartition::isLagUnknown).toList();
+        found.explain(unknown);
+        long lag = GroupPartition.knownLag(after.partitions());
         return new Diagnosis(
                 after.group().group(),
-                lag,
+                unknown.isEmpty() ? lag : null,
                 Math.round(found.seconds),
-                behind,
-                found.summary(lag, behind),
+                behind || unknown.isEmpty() ? behind : null,
+                unknown.isEmpty() ? found.summary(lag, behind) : unknownSummary(unknown.size(), lag),
                 List.copyOf(found.causes),
-                List.copyOf(skipped));
+                unchecked);
+    }
+
+    private void explain(List<GroupPartition> unknown) {
+        List<TopicPartition> leaderless = unknown.stream()
+                .filter(position -> position.logEnd() == null)
+                .map(GroupPartition::partition)
+                .toList();
+        if (!leaderless.isEmpty()) {
+            add("no-leader", Evidence.withoutLeader(leaderless), List.of());
+        }
+        List<GroupPartition> uncommitted = unknown.stream()
+                .filter(position -> position.logEnd() != null && !explained.contains(position.partition()))
+                .toList();
+        if (!uncommitted.isEmpty()) {
+            long records = uncommitted.stream()
+                    .mapToLong(position -> Objects.requireNonNull(position.logEnd()) - position.logStart())
+                    .sum();
+            add(
+                    "no-commits",
+                    "the group has committed nothing in "
+                            + Evidence.named(uncommitted.stream()
+                                    .map(GroupPartition::partition)
+                                    .toList())
+                            + ", with " + Evidence.number((double) records)
+                            + " records in all; unless its members started at the end, they hang or never commit,"
+                            + " so check their logs and their threads",
+                    List.of());
+        }
+    }
+
+    private static String unknownSummary(int partitions, long lag) {
+        return "The group's lag is unknown in " + partitions + (partitions == 1 ? " partition" : " partitions")
+                + (lag == 0 ? "." : ", and " + Evidence.number((double) lag) + " in the others.");
     }
 
     private void find(ReadQuotas quotas) {

@@ -140,22 +140,26 @@ public final class QueueCauses {
                             + Evidence.number((double) after.waiting()) + " in " + seconds
                             + " s; add workers, or make them faster"));
         }
-        List<String> unchecked = new ArrayList<>(skipped);
-        after.partitions().stream()
+        List<TopicPartition> leaderless = after.partitions().stream()
                 .filter(each -> each.getWaiting() < 0)
-                .limit(1)
-                .map(each -> "partitions without a leader, such as " + QueueSample.name(each))
-                .forEach(unchecked::add);
+                .map(QueueSample::name)
+                .toList();
+        boolean known = leaderless.isEmpty();
+        if (!known) {
+            causes.add(new Cause("no-leader", Evidence.withoutLeader(leaderless)));
+        }
+        String waiting = known
+                ? (behind ? "has " : "keeps up, with ") + records(after.waiting())
+                : "has an unknown number of records";
         return new Diagnosis(
                 after.group().group(),
-                after.waiting(),
+                known ? after.waiting() : null,
                 seconds,
-                behind,
-                "The queue " + (behind ? "has " : "keeps up, with ") + records(after.waiting()) + " waiting and "
-                        + Evidence.number((double) after.inFlight()) + " in flight."
+                behind || known ? behind : null,
+                "The queue " + waiting + " waiting and " + Evidence.number((double) after.inFlight()) + " in flight."
                         + (after.delayed() > 0 ? " It has delayed " + records(after.delayed()) + "." : ""),
                 causes,
-                unchecked);
+                skipped);
     }
 
     private static String records(long count) {

@@ -1,9 +1,12 @@
 package io.lograft.diagnostics.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Address;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.ClusterDescription;
@@ -16,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each state of a cluster that somebody would be woken for, or not. */
@@ -75,6 +79,36 @@ final class HealthTest {
         assertEquals(
                 "lograft topic elect-leaders --accept-loss --dry-run",
                 health.findings().get(0).next());
+    }
+
+    @Test
+    void aFeaturesProblemMakesNoRestartUnsafe() {
+        Finding paused = Finding.ofFeature(Severity.DEGRADED, "link-paused", "what", "next");
+        Health health = of(partition(1, 1, 2, 3)).with(List.of(Finding.of(paused.toProblem())));
+        assertFound("degraded", List.of("link-paused"), health);
+        assertTrue(health.isSafeToRestart());
+        assertFalse(of(partition(1, 1, 2)).isSafeToRestart());
+    }
+
+    @Test
+    void aBrokerThatDoesNotAnswerLeavesTheVerdictUnknown() {
+        Health silent = of().with(List.of(BrokerCheck.unchecked(2, new LograftException(ErrorCode.TIMED_OUT, "late"))));
+        assertFound("unknown", List.of("broker-unchecked"), silent);
+        assertFalse(silent.isSafeToRestart());
+        Health older = of().with(
+                        List.of(BrokerCheck.unchecked(2, new LograftException(ErrorCode.UNSUPPORTED_VERSION, "old"))));
+        assertFound("healthy", List.of("broker-unchecked"), older);
+    }
+
+    @Test
+    void usersTopicsAreNamedBeforeInternalOnes() {
+        List<TopicDescription> topics = Stream.of("__consumer_offsets", "orders")
+                .map(name -> new TopicDescription(name, new TopicId(1, 1), List.of(partition(-1)), Map.of()))
+                .toList();
+        Finding offline =
+                Health.of(cluster("localhost", quorum(80)), topics).findings().get(0);
+        assertTrue(offline.what().startsWith("2 partitions (orders-0, __consumer_offsets-0)"), offline::what);
+        assertEquals("lograft topic describe orders", offline.next());
     }
 
     @Test

@@ -71,6 +71,11 @@ public final class LossWatch implements MetadataWatcher {
         return elections.getOrDefault(cause, 0L);
     }
 
+    /** Of all causes. */
+    public long elections() {
+        return elections.values().stream().mapToLong(Long::longValue).sum();
+    }
+
     private void onChange(TopicImage topic, int index, @Nullable PartitionImage before) {
         PartitionImage after = topic.partition(index);
         if (after.leader() == self && before != null) {

@@ -47,9 +47,17 @@ public final class HttpGuard {
                     Refusal refusal = failure instanceof LograftException refused
                             ? new Refusal(refused.code(), String.valueOf(refused.getMessage()))
                             : security.authorizePage(login.at(transport.address(), ""), page.path());
-                    return Optional.ofNullable(refusal)
-                            .map(why -> HttpAnswer.text(status(why.code()), why.message() + "\n"));
+                    return Optional.ofNullable(refusal).map(why -> answer(why, request, page));
                 });
+    }
+
+    /** Prometheus takes any status but 200 for a node that is down, so it gets the denial as a metric. */
+    private static HttpAnswer answer(Refusal why, HttpRequest request, HttpPage page) {
+        return why.code() == ErrorCode.NOT_ALLOWED
+                        && page.path().equals("/metrics")
+                        && request.headers().contains("X-Prometheus-Scrape-Timeout-Seconds")
+                ? HttpAnswer.text(200, "lograft_metrics_denied 1\n")
+                : HttpAnswer.text(status(why.code()), why.message() + "\n");
     }
 
     private CompletableFuture<Login> login(Transport transport, @Nullable String header, EventLoop loop) {

@@ -19,7 +19,8 @@ public record GroupFigures(int groups, Map<String, Integer> members, List<Lag> l
     }
 
     /** One queue in one topic. */
-    public record Queue(String queue, String topic, List<QueuePartition> partitions, long oldestMs) {}
+    public record Queue(
+            String queue, String topic, List<QueuePartition> partitions, long oldestMs, int unknownPartitions) {}
 
     /** Before the first look. */
     public static final GroupFigures NONE = new GroupFigures(0, Map.of(), List.of(), 0);
@@ -30,10 +31,20 @@ public record GroupFigures(int groups, Map<String, Integer> members, List<Lag> l
      * @param partition -1 for all of the topic's
      * @param records committed ones that the group has yet to read; of a topic their sum
      * @param ms age of the oldest of them; of a topic the greatest
+     * @param unknownPartitions how many partitions may have more lag than {@code records} includes
+     * @param deleted offsets that were deleted before the group committed them
      */
-    public record Lag(String group, String topic, int partition, long records, long ms) {
+    public record Lag(
+            String group, String topic, int partition, long records, long ms, int unknownPartitions, long deleted) {
         Lag plus(Lag other) {
-            return new Lag(group, topic, partition, records + other.records, Math.max(ms, other.ms));
+            return new Lag(
+                    group,
+                    topic,
+                    partition,
+                    records + other.records,
+                    Math.max(ms, other.ms),
+                    unknownPartitions + other.unknownPartitions,
+                    deleted + other.deleted);
         }
     }
 }

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Looks every ten seconds at the groups that this node coordinates: first at their offsets, one group after the other, then
@@ -40,6 +41,8 @@ public final class GroupLag {
     /** Offsets of all groups that are held during a look. */
     private static final int OFFSETS_MAX = 100_000;
 
+    private static final long NO_OFFSET = -1;
+
     private final GroupCoordinator coordinator;
     private final Supplier<ClusterImage> image;
     private final EndOffsets ends;
@@ -48,6 +51,9 @@ public final class GroupLag {
     private final Consumer<GroupFigures> figures;
     private final Map<TopicIdPartition, EndHistory> histories = new HashMap<>();
     private final Map<TopicIdPartition, Long> logStarts = new HashMap<>();
+
+    /** The partitions whose leaders answered in the last look. The histories of the others end earlier. */
+    private Set<TopicIdPartition> answered = Set.of();
 
     /** @param figures takes each look's outcome, on the loop */
     public GroupLag(
@@ -90,6 +96,7 @@ public final class GroupLag {
         private final List<GroupSummary> groups;
         private final Map<String, List<GroupOffset>> committed = new LinkedHashMap<>();
         private final Map<String, GroupDescription> queues = new LinkedHashMap<>();
+        private final Map<String, Set<TopicIdPartition>> assigned = new HashMap<>();
         private int looked;
         private int lags;
         private int offsets;
@@ -104,34 +111,39 @@ public final class GroupLag {
                 return;
             }
             String group = groups.get(looked).group();
-            if (groups.get(looked).type() == GroupType.SHARE) {
-                coordinator.describe(
-                        group,
-                        answer(
-                                queue -> {
-                                    queues.put(group, queue);
-                                    take(group, queue.offsets());
-                                },
-                                () -> take(group, List.of())));
-                return;
-            }
-            coordinator.fetchOffsets(
-                    group, List.of(), answer(found -> take(group, found), () -> take(group, List.of())));
+            coordinator.describe(group, answer(this::take, () -> take(group, List.of(), Set.of())));
         }
 
-        private void take(String group, List<GroupOffset> found) {
+        private void take(GroupDescription group) {
+            if (group.type() == GroupType.SHARE) {
+                queues.put(group.group(), group);
+                take(group.group(), group.offsets(), Set.of());
+            } else {
+                take(
+                        group.group(),
+                        group.offsets(),
+                        group.members().stream()
+                                .flatMap(member -> member.assigned().stream())
+                                .collect(Collectors.toSet()));
+            }
+        }
+
+        private void take(String group, List<GroupOffset> found, Set<TopicIdPartition> ofMembers) {
+            Set<TopicIdPartition> all = new HashSet<>(ofMembers);
+            found.forEach(offset -> all.add(offset.id()));
             lags += settings.get().ofPartitions()
-                    ? found.size()
-                    : (int) found.stream()
-                            .map(one -> one.id().topicId())
+                    ? all.size()
+                    : (int) all.stream()
+                            .map(TopicIdPartition::topicId)
                             .distinct()
                             .count();
-            offsets += found.size();
+            offsets += all.size();
             if (lags > settings.get().lagsMax() || offsets > OFFSETS_MAX) {
                 askForEnds();
                 return;
             }
             committed.put(group, found);
+            assigned.put(group, ofMembers);
             looked++;
             next();
         }
@@ -139,6 +151,7 @@ public final class GroupLag {
         private void askForEnds() {
             Set<TopicIdPartition> partitions = new HashSet<>();
             committed.values().forEach(found -> found.forEach(offset -> partitions.add(offset.id())));
+            assigned.values().forEach(partitions::addAll);
             histories.keySet().retainAll(partitions);
             logStarts.keySet().retainAll(partitions);
             ends.ask(
@@ -153,6 +166,7 @@ public final class GroupLag {
 
         private void finish(Map<TopicIdPartition, Long> found) {
             long nowMs = loop.clock().monotonicMs();
+            answered = Set.copyOf(found.keySet());
             found.forEach((id, end) ->
                     histories.computeIfAbsent(id, fresh -> new EndHistory()).note(end, nowMs));
             List<GroupFigures.Lag> all = new ArrayList<>();
@@ -160,7 +174,7 @@ public final class GroupLag {
             committed.forEach((group, ofGroup) -> {
                 GroupDescription queue = queues.get(group);
                 if (queue == null) {
-                    all.addAll(lags(group, ofGroup, nowMs));
+                    all.addAll(lags(group, ofGroup, assigned.get(group), nowMs));
                 } else {
                     waiting.addAll(figures(queue, nowMs));
                 }
@@ -172,28 +186,43 @@ public final class GroupLag {
         }
     }
 
-    /** By topic and partition; nothing of topics that are gone, and of partitions whose leader never answered. */
-    private Collection<GroupFigures.Lag> lags(String group, List<GroupOffset> offsets, long nowMs) {
+    /** By topic and partition; nothing of topics that are gone. */
+    private Collection<GroupFigures.Lag> lags(
+            String group, List<GroupOffset> offsets, Set<TopicIdPartition> assigned, long nowMs) {
+        Map<TopicIdPartition, Long> positions = new HashMap<>();
+        assigned.forEach(id -> positions.put(id, NO_OFFSET));
+        offsets.forEach(offset -> positions.put(offset.id(), offset.offset()));
         ClusterImage topics = image.get();
         Map<String, GroupFigures.Lag> lags = new TreeMap<>();
-        for (GroupOffset offset : offsets) {
-            TopicImage topic = topics.topic(offset.id().topicId());
-            EndHistory history = histories.get(offset.id());
-            if (topic != null && history != null) {
-                int partition = settings.get().ofPartitions() ? offset.id().partition() : -1;
-                long next = Math.max(offset.offset(), logStarts.getOrDefault(offset.id(), 0L));
-                lags.merge(
-                        topic.name() + " " + partition,
-                        new GroupFigures.Lag(
-                                group,
-                                topic.name(),
-                                partition,
-                                Math.max(0, history.end() - next),
-                                history.ageMs(next, nowMs)),
-                        GroupFigures.Lag::plus);
+        positions.forEach((id, position) -> {
+            TopicImage topic = topics.topic(id.topicId());
+            if (topic != null) {
+                GroupFigures.Lag lag = lag(group, topic.name(), id, position, assigned.contains(id), nowMs);
+                lags.merge(topic.name() + " " + lag.partition(), lag, GroupFigures.Lag::plus);
             }
-        }
+        });
         return lags.values();
+    }
+
+    private GroupFigures.Lag lag(
+            String group, String topic, TopicIdPartition id, long position, boolean hasMember, long nowMs) {
+        int partition = settings.get().ofPartitions() ? id.partition() : -1;
+        EndHistory history = histories.get(id);
+        long start = logStarts.getOrDefault(id, 0L);
+        if (history == null || (position < 0 && history.end() > start)) {
+            return new GroupFigures.Lag(group, topic, partition, 0, 0, 1, 0);
+        }
+        long next = Math.max(position, start);
+        long deleted = position < 0 ? 0 : next - position;
+        return new GroupFigures.Lag(
+                group,
+                topic,
+                partition,
+                Math.max(0, history.end() - next),
+                history.ageMs(next, nowMs),
+                answered.contains(id) ? 0 : 1,
+                // A member that has read everything may stay behind a transaction's marker.
+                deleted == 1 && hasMember ? 0 : deleted);
     }
 
     private List<GroupFigures.Queue> figures(GroupDescription queue, long nowMs) {
@@ -201,9 +230,14 @@ public final class GroupLag {
         boolean hasWorkers = !queue.members().isEmpty();
         Map<String, List<QueuePartition>> partitions = new TreeMap<>();
         Map<String, Long> oldestMs = new HashMap<>();
+        Map<String, Integer> unknown = new HashMap<>();
         for (GroupOffset start : queue.offsets()) {
             TopicImage topic = image.get().topic(start.id().topicId());
             EndHistory history = histories.get(start.id());
+            if (topic != null && !answered.contains(start.id())) {
+                unknown.merge(topic.name(), 1, Integer::sum);
+                partitions.computeIfAbsent(topic.name(), first -> new ArrayList<>());
+            }
             if (topic != null && history != null) {
                 ShareWindow window =
                         StoredWindows.parse(queue.claims().getOrDefault(start.id(), ShareClaim.getDefaultInstance()));
@@ -222,7 +256,11 @@ public final class GroupLag {
         }
         return partitions.entrySet().stream()
                 .map(topic -> new GroupFigures.Queue(
-                        queue.group(), topic.getKey(), topic.getValue(), oldestMs.getOrDefault(topic.getKey(), 0L)))
+                        queue.group(),
+                        topic.getKey(),
+                        topic.getValue(),
+                        oldestMs.getOrDefault(topic.getKey(), 0L),
+                        unknown.getOrDefault(topic.getKey(), 0)))
                 .toList();
     }
 }

@@ -1,6 +1,8 @@
 package io.lograft.server.limit;
 
 import io.lograft.base.Clock;
+import io.lograft.diagnostics.health.Finding;
+import io.lograft.diagnostics.health.Severity;
 import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.proto.v1.ReachedLimit;
 import io.lograft.server.metrics.Readings;
@@ -11,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Remembers for a minute which limits were reached, so that a scrape or a health check does not miss a short refusal. Thread-safe. */
 public final class ReachedLimits {
@@ -53,6 +56,15 @@ public final class ReachedLimits {
     void read(Readings into) {
         List<Limit> reached = sample();
         limits.forEach(limit -> into.value(reached.contains(limit) ? 1 : 0, limit.name()));
+    }
+
+    public Stream<Finding> findings(int broker) {
+        return sample().stream()
+                .map(limit -> Finding.ofFeature(
+                        Severity.DEGRADED,
+                        "limit-reached",
+                        "broker " + broker + " " + limit.effect().get(),
+                        limit.remedy()));
     }
 
     public DescribeLimitsResponse describe() {

@@ -17,6 +17,7 @@ import io.lograft.server.metrics.NodeMetrics;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** Starts a broker's cluster links. */
@@ -44,10 +45,20 @@ public final class NodeLinks {
                         nodePort);
         bind(metrics, broker.links(), Metric.LINK_PAUSED, link -> link.paused() ? 1 : 0);
         bind(metrics, broker.links(), Metric.LINK_STOPPED, LinkFigures::stoppedPartitions);
-        bind(metrics, broker.links(), Metric.LINK_PROBLEMS, LinkFigures::problems);
+        bind(
+                metrics,
+                broker.links(),
+                Metric.LINK_PROBLEMS,
+                link -> link.problems().size());
+        bind(metrics, broker.links(), Metric.LINK_MISSED, LinkFigures::missedOffsets);
         bind(metrics, broker.links(), Metric.LINK_BYTES, LinkFigures::copiedBytes);
-        bindLag(metrics, broker.links(), Metric.LINK_LAG_RECORDS, LinkFigures.Lag::records);
-        bindLag(metrics, broker.links(), Metric.LINK_LAG_SECONDS, lag -> lag.ms() / 1e3);
+        bindLag(
+                metrics,
+                broker.links(),
+                Metric.LINK_LAG_RECORDS,
+                LinkFigures.Lag::records,
+                lag -> lag.records() > 0 || !lag.unknown());
+        bindLag(metrics, broker.links(), Metric.LINK_LAG_SECONDS, lag -> lag.ms() / 1e3, lag -> true);
     }
 
     private static void bind(NodeMetrics metrics, Links links, Metric metric, ToDoubleFunction<LinkFigures> value) {
@@ -56,11 +67,18 @@ public final class NodeLinks {
     }
 
     private static void bindLag(
-            NodeMetrics metrics, Links links, Metric metric, ToDoubleFunction<LinkFigures.Lag> value) {
+            NodeMetrics metrics,
+            Links links,
+            Metric metric,
+            ToDoubleFunction<LinkFigures.Lag> value,
+            Predicate<LinkFigures.Lag> shown) {
         metrics.bindAll(
                 metric,
                 into -> links.figures()
-                        .forEach(link -> link.topics()
-                                .forEach((topic, lag) -> into.value(value.applyAsDouble(lag), link.link(), topic))));
+                        .forEach(link -> link.topics().forEach((topic, lag) -> {
+                            if (shown.test(lag)) {
+                                into.value(value.applyAsDouble(lag), link.link(), topic);
+                            }
+                        })));
     }
 }

@@ -13,6 +13,11 @@ import java.util.List;
  */
 public enum Metric {
     NODE(MetricSection.NODE, GAUGE, "lograft_node", "Always 1; the labels identify the node.", "node", "version"),
+    METRICS_DENIED(
+            MetricSection.NODE,
+            GAUGE,
+            "lograft_metrics_denied",
+            "1, as the only metric of the page, if Prometheus has logged in but lacks Describe on the cluster."),
     SESSION_LIVE(
             MetricSection.NODE,
             GAUGE,
@@ -34,6 +39,11 @@ public enum Metric {
             GAUGE,
             "lograft_partitions_data_lost",
             "Partitions without a leader that wait for their data to return, or for an operator to accept its loss."),
+    PARTITIONS_BELOW_FACTOR(
+            MetricSection.NODE,
+            GAUGE,
+            "lograft_partitions_below_replication_factor",
+            "Partitions that are assigned fewer replicas than others of their topic. An internal topic is compared with the other topics, up to three replicas."),
     LOSSY_ELECTIONS(
             MetricSection.NODE,
             COUNTER,
@@ -122,6 +132,12 @@ public enum Metric {
             COUNTER,
             "lograft_topic_fetched_bytes_total",
             "Bytes of batches fetched by consumers.",
+            "topic"),
+    TOPIC_FETCHES_BELOW_START(
+            MetricSection.TOPICS,
+            COUNTER,
+            "lograft_topic_fetches_below_start_total",
+            "Fetches for an offset that was already deleted, other than offset 0. The consumer misses those records.",
             "topic"),
     TOPIC_FETCHED_RECORDS(
             MetricSection.TOPICS,
@@ -350,6 +366,20 @@ public enum Metric {
             "group",
             "topic",
             "partition"),
+    GROUP_LAG_UNKNOWN(
+            MetricSection.GROUPS,
+            GAUGE,
+            "lograft_group_lag_unknown_partitions",
+            "Partitions whose lag is unknown, because the leader does not respond, or a member has committed nothing in a partition that has records. The lag of a group, or the waiting records of a queue, are then a lower bound, which is omitted if it is 0.",
+            "group",
+            "topic"),
+    GROUP_DELETED_UNREAD(
+            MetricSection.GROUPS,
+            GAUGE,
+            "lograft_group_deleted_unread_records",
+            "Offsets between the committed offset and the log start, which were deleted before the group committed them.",
+            "group",
+            "topic"),
     QUEUE_WAITING(
             MetricSection.GROUPS,
             GAUGE,
@@ -411,7 +441,7 @@ public enum Metric {
             MetricSection.LINKS,
             GAUGE,
             "lograft_link_lag_records",
-            "Offsets that the source is known to have beyond the copy.",
+            "Offsets that the source is known to have beyond the copy. Omitted if none are known, and the link is paused or the source does not answer.",
             "link",
             "topic"),
     LINK_LAG_SECONDS(
@@ -439,6 +469,12 @@ public enum Metric {
             "lograft_link_problems",
             "Problems with following topics, settings, group offsets, ACLs or schemas.",
             "link"),
+    LINK_MISSED(
+            MetricSection.LINKS,
+            COUNTER,
+            "lograft_link_missed_offsets_total",
+            "Offsets that the source deleted before they were copied.",
+            "link"),
     LINK_PAUSED(MetricSection.LINKS, GAUGE, "lograft_link_paused", "1 while the link is paused.", "link"),
     REMOTE_BYTES(
             MetricSection.TIERED_STORAGE, GAUGE, "lograft_remote_stored_bytes", "Size of the records in the store."),
@@ -458,6 +494,16 @@ public enum Metric {
             "lograft_remote_requests_total",
             "Requests to the store, without the SDK's own retries.",
             "operation"),
+    REMOTE_LOST(
+            MetricSection.TIERED_STORAGE,
+            GAUGE,
+            "lograft_remote_lost_objects",
+            "Objects that the store has lost or damaged, and that are not uploaded again; at most 100 for each partition."),
+    REMOTE_REPAIRED(
+            MetricSection.TIERED_STORAGE,
+            COUNTER,
+            "lograft_remote_repaired_objects_total",
+            "Lost or damaged objects that were uploaded again from the local log."),
     REMOTE_FAILURES(
             MetricSection.TIERED_STORAGE,
             COUNTER,

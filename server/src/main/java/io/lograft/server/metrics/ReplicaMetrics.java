@@ -56,6 +56,7 @@ public final class ReplicaMetrics {
         traffic(metrics, Metric.TOPIC_PRODUCED_RECORDS, TopicTraffic::producedRecords);
         traffic(metrics, Metric.TOPIC_FETCHED_BYTES, TopicTraffic::fetchedBytes);
         traffic(metrics, Metric.TOPIC_FETCHED_RECORDS, TopicTraffic::fetchedRecords);
+        traffic(metrics, Metric.TOPIC_FETCHES_BELOW_START, TopicTraffic::fetchesBelowStart);
     }
 
     private void traffic(NodeMetrics metrics, Metric metric, ToLongFunction<TopicTraffic> figure) {

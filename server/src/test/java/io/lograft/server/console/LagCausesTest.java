@@ -77,6 +77,14 @@ class LagCausesTest {
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> !stuck.poll(Duration.ofMillis(TICK_MS)).isEmpty());
 
+        client.admin().createTopic(new NewTopic("no-commits", 1, 1)).join();
+        send("no-commits", 100, i -> 0);
+        Consumer hung = own(member("no-commits", client, 1));
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
+            hung.poll(Duration.ofMillis(TICK_MS));
+            return !hung.assignment().isEmpty();
+        });
+
         backlog("hot-partition", 3, 0);
         send("hot-partition", 2_000, i -> 0);
         everyTick(() -> send("hot-partition", 20, i -> 0));
@@ -125,6 +133,7 @@ class LagCausesTest {
         Map<String, List<String>> expected = new TreeMap<>(Map.of("healthy", List.of(), "catching-up", List.of()));
         List.of(
                         "no-members",
+                        "no-commits",
                         "stuck-member",
                         "hot-partition",
                         "slow-consumers",

@@ -54,7 +54,7 @@ class GroupLagTest {
         look();
         look();
         assertEquals(
-                new GroupFigures.Lag("readers", "flights", 0, 0, 0),
+                new GroupFigures.Lag("readers", "flights", 0, 0, 0, 0, 90),
                 figures.lags().get(0));
         assertEquals(100, figures.lags().get(1).records());
     }
@@ -65,7 +65,7 @@ class GroupLagTest {
         commit(100, 1_000);
         start(false, 100);
         look();
-        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0)), figures.lags());
+        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 0, 0)), figures.lags());
         assertEquals(Map.of("readers", 1), figures.members());
         ends[0] = 150;
         ends[1] = 1_007;
@@ -104,14 +104,16 @@ class GroupLagTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsLeftOutAndNothingStops() {
+    void aLeaderThatDoesNotAnswerLeavesItsLagUnknownAndNothingStops() {
         coordinator.groups = List.of("readers");
         commit(50, 900);
         start(true, 100);
         other.kill();
         look();
         scheduler.runFor(5_000);
-        assertEquals(1, figures.lags().size());
+        assertEquals(
+                List.of(0, 1),
+                figures.lags().stream().map(GroupFigures.Lag::unknownPartitions).toList());
         coordinator.groups = List.of();
         figures = null;
         look();
@@ -119,6 +121,29 @@ class GroupLagTest {
         coordinator.groups = List.of("readers");
         look();
         assertEquals(50, figures.lags().get(0).records());
+    }
+
+    @Test
+    void theLagStaysWhenALeaderIsLost() {
+        coordinator.groups = List.of("readers");
+        commit(100, 900);
+        start(false, 100);
+        look();
+        other.kill();
+        look();
+        look();
+        assertEquals(100, figures.lags().get(0).records());
+        assertEquals(1, figures.lags().get(0).unknownPartitions());
+    }
+
+    @Test
+    void aMemberWithoutACommitHasAnUnknownLagUnlessItsPartitionIsEmpty() {
+        coordinator.groups = List.of("readers");
+        coordinator.assigned = List.of(new TopicIdPartition(FLIGHTS, 0), new TopicIdPartition(FLIGHTS, 1));
+        starts[0] = ends[0];
+        start(false, 100);
+        look();
+        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 1, 0)), figures.lags());
     }
 
     private void start(boolean ofPartitions, int lagsMax) {

@@ -1,0 +1,132 @@
+package io.lograft.server.health;
+
+import static io.lograft.server.TestImages.broker;
+import static io.lograft.server.TestImages.cluster;
+import static io.lograft.server.TestImages.partitions;
+import static io.lograft.server.TestImages.topic;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.Clock;
+import io.lograft.base.TopicId;
+import io.lograft.base.sim.SimLoop;
+import io.lograft.base.sim.SimNode;
+import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.link.LinkFigures;
+import io.lograft.diagnostics.health.Finding;
+import io.lograft.diagnostics.health.Severity;
+import io.lograft.proto.v1.BrokerProblem;
+import io.lograft.proto.v1.QueuePartition;
+import io.lograft.server.TestImages;
+import io.lograft.server.lag.GroupFigures;
+import io.lograft.server.security.SecurityFigures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class NodeProblemsTest {
+    private final SimScheduler scheduler = new SimScheduler(1);
+    private final SimLoop loop = new SimNode(scheduler, "node").newLoop("http");
+    private final Clock clock = loop.clock();
+    private final NodeProblems problems = new NodeProblems(1, loop);
+    private GroupFigures groups = GroupFigures.NONE;
+
+    @Test
+    void aKindIsCutShortAndSaysSo() {
+        problems.add(() -> IntStream.range(0, 100).mapToObj(i -> new Finding(Severity.DEGRADED, "k", "p" + i, "")));
+        List<BrokerProblem> shown = problems.describe().getProblemsList();
+        assertEquals(6, shown.size());
+        assertEquals(
+                "broker 1 has 95 more of this kind, such as: p5", shown.get(5).getWhat());
+    }
+
+    @Test
+    void discardedRecordsStayAProblemForAnHourAlthoughNobodyAsks() {
+        problems.watch(new GroupProblems(1, () -> groups, clock));
+        groups = queueWith(7);
+        scheduler.runFor(20_000);
+        assertEquals(List.of(), kinds(), "an earlier coordinator has counted them");
+        groups = queueWith(22);
+        scheduler.runFor(RecentGrowth.REMEMBERED_MS - 20_000);
+        assertTrue(problems.describe().getProblems(0).getWhat().contains("lost 15 records"));
+        scheduler.runFor(40_000);
+        assertEquals(List.of(), kinds());
+    }
+
+    @Test
+    void aGroupThatRetentionHasOvertakenIsAProblemOnlyWhileItHasMembers() {
+        problems.add(new GroupProblems(1, () -> groups, clock));
+        for (int members = 0; members <= 1; members++) {
+            groups = new GroupFigures(
+                    1, Map.of("g", members), List.of(new GroupFigures.Lag("g", "t", -1, 0, 0, 0, 9)), 0);
+            assertEquals(List.of("unread-records-deleted " + (members == 0 ? "HINT" : "DEGRADED")), kinds());
+        }
+    }
+
+    @Test
+    void offsetsNeedAsManyReplicasAsTheTopics() {
+        TestImages history = new TestImages();
+        TopicId offsets = new TopicId(1, 1);
+        TopicId orders = new TopicId(1, 2);
+        problems.add(new ReplicaProblems(1, history::image, () -> 0, clock));
+        history.step(cluster(), broker(1, "a"), broker(2, "b"));
+        history.step(topic(offsets, "__consumer_offsets"), partitions(offsets, 4, 1));
+        assertEquals(List.of(), kinds());
+        history.step(topic(orders, "orders"), partitions(orders, 1, 1, 2));
+        assertEquals(
+                Map.of("__consumer_offsets", new ReplicaProblems.Shortfall(4, 2)),
+                ReplicaProblems.belowFactor(history.image()));
+        assertEquals(List.of("below-replication-factor DEGRADED"), kinds());
+    }
+
+    @Test
+    void certificatesAreJudgedByTheirDatesAndTheirFiles() {
+        Instant now = Instant.ofEpochMilli(clock.wallMs());
+        problems.add(new CertificateProblems(
+                1,
+                () -> new SecurityFigures(now.plus(Duration.ofDays(13)), now.minusSeconds(1), true, 0, null),
+                clock));
+        assertEquals(
+                List.of(
+                        "certificate-expiring HINT",
+                        "certificate-expired CRITICAL",
+                        "certificate-reload-failed DEGRADED"),
+                kinds());
+    }
+
+    @Test
+    void aLinkThatCopiesNothingIsAProblem() {
+        Map<String, LinkFigures.Lag> behind = Map.of("t", new LinkFigures.Lag(0, 61_000, true));
+        problems.add(new LinkProblems(
+                () -> List.of(
+                        new LinkFigures("well", false, Map.of(), 0, List.of(), 9, 0),
+                        new LinkFigures("a", true, behind, 0, List.of(), 0, 0),
+                        new LinkFigures("b", false, behind, 0, List.of(), 0, 5),
+                        new LinkFigures("c", false, Map.of(), 0, List.of("no topic"), 0, 0)),
+                clock));
+        assertEquals(
+                List.of(
+                        "link-paused DEGRADED",
+                        "link-records-missed DEGRADED",
+                        "link-behind DEGRADED",
+                        "link-problem DEGRADED"),
+                kinds());
+    }
+
+    private static GroupFigures queueWith(long discarded) {
+        QueuePartition partition =
+                QueuePartition.newBuilder().setDiscarded(discarded).build();
+        return new GroupFigures(
+                1, Map.of(), List.of(), 0, List.of(new GroupFigures.Queue("q", "t", List.of(partition), 0, 0)));
+    }
+
+    private List<String> kinds() {
+        return problems.describe().getProblemsList().stream()
+                .map(problem ->
+                        problem.getKind() + " " + problem.getSeverity().name().replace("PROBLEM_SEVERITY_", ""))
+                .toList();
+    }
+}

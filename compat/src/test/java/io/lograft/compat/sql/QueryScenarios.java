@@ -37,6 +37,7 @@ record QueryScenarios(SqlCluster cluster) {
                 dynamicTest("a bounded query ends at its limit, before its input does", this::limit),
                 dynamicTest("a declared stream keeps a blank before a string", this::blanks),
                 dynamicTest("with ksqlDB's semantics, a window's update is one record", this::windowUpdates),
+                dynamicTest("a push query's first and last value may be NULL", this::firstAndLastValues),
                 dynamicTest("deleted records and a recreated topic are reported", this::gaps),
                 dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
     }
@@ -126,6 +127,21 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
                         List.of("{\"N\":1}", "{\"N\":2}"),
                         Topics.values(cluster.local.bootstrapServer(), "KNOCK_COUNTS")));
         cluster.rows("DROP TABLE KNOCK_COUNTS DELETE TOPIC");
+    }
+
+    private void firstAndLastValues() throws Exception {
+        assertEquals(
+                List.of(
+                        "{'t':1,'a':null,'b':null,'c':null}",
+                        "{'t':2,'a':null,'b':'x','c':'x'}",
+                        "{'t':3,'a':'x','b':null,'c':'x'}",
+                        "{'t':4,'a':null,'b':'y','c':'y'}"),
+                cluster.texts(EARLIEST + """
+                CREATE STREAM sparse (t BIGINT, s STRING) WITH (partitions=1, timestamp='t');
+                INSERT INTO sparse VALUES (1, NULL), (2, 'x'), (3, NULL), (4, 'y'), (600000, 'z');
+                SELECT t, FIRST_VALUE(s) %1$s AS a, LAST_VALUE(s) %1$s AS b, LAST_VALUE(s) IGNORE NULLS %1$s AS c
+                FROM sparse EMIT CHANGES LIMIT 4
+                """.formatted("OVER (ORDER BY ROWTIMESTAMP ROWS 1 PRECEDING)")));
     }
 
     private void gaps() throws Exception {

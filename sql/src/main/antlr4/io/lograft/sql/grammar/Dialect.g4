@@ -153,7 +153,7 @@ argument
     | expression (FROM expression (FOR expression)? | TO WORD | IN value)?             # valueArgument
     ;
 
-over  : OVER '(' (PARTITION BY expression (',' expression)*)? orderBy? frame? ')' ;
+over  : (WORD NULLS)? OVER '(' (PARTITION BY expression (',' expression)*)? orderBy? frame? ')' ;
 frame : (ROWS | RANGE) ~')'+ ;
 
 literal    : STRING | '-'? NUMBER | TRUE | FALSE | NULL ;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Flink's parser, but IN, SOME and ALL with a list become comparisons. Calcite would cast the list to the type of the value before it, and
- * find 5 in (5.1). After the parser, that cast looks like one that the user wrote.
+ * find 5 in (5.1). After the parser, that cast looks like one that the user wrote. It also prepares for {@link NullTreatment}.
  */
 final class ComparingParser extends FlinkSqlParserImpl {
     ComparingParser(Reader text) {
@@ -58,6 +58,7 @@ final class ComparingParser extends FlinkSqlParserImpl {
             list.forEach(ComparingParser::rewrite);
         } else if (node instanceof SqlCall call) {
             call.getOperandList().forEach(ComparingParser::rewrite);
+            NullTreatment.permit(call);
         }
         if (node instanceof SqlBasicCall call
                 && call.getOperator() instanceof SqlInOperator operator

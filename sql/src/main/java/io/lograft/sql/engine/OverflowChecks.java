@@ -36,7 +36,7 @@ import org.apache.flink.table.types.logical.LogicalType;
 
 /**
  * Replaces the expressions whose integers Flink would wrap around by checked ones of the same type. It works on Flink's own tree, so it also
- * reaches views and Flink SQL.
+ * reaches views and Flink SQL. The same pass applies {@link TimestampCasts} and {@link NullTreatment}.
  */
 final class OverflowChecks extends RexShuttle {
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "ABS", "ROUND");
@@ -154,7 +154,7 @@ final class OverflowChecks extends RexShuttle {
     public RexNode visitOver(RexOver original) {
         RexOver sum = (RexOver) super.visitOver(original);
         if (!isExactSum(sum.getAggOperator(), sum.getType())) {
-            return sum;
+            return NullTreatment.applied(builder, sum);
         }
         RexNode argument = estimated(sum.getAggOperator(), sum.getOperands().get(0), sum.isDistinct());
         RexWindow window = sum.getWindow();

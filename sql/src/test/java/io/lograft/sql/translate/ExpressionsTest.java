@@ -38,6 +38,9 @@ final class ExpressionsTest {
             "SELECT CAST(NULL AS INT) AS n, ARRAY[2, 5] AS a, CAST(ARRAY[2, 5] AS ARRAY<BIGINT>) AS b, CAST(NULL AS ARRAY<INT>) AS nothing,"
                     + " MAP['x', 1] AS m, CAST('1067' AS STRING) AS mixed, CAST('01067' AS STRING) AS zip, CAST(x'616263' AS BYTES) AS raw3, CAST(ROW(1, 2) AS ROW<lo INT, hi INT>) AS range2, TIMESTAMP '1969-12-31 23:59:59.990' AS early, i FROM (VALUES (10), (20)) v(i) WHERE i + RAND() < 15";
 
+    private static final String GAPS =
+            "(SELECT t, NULLIF(v, 0) AS x FROM (VALUES (1, 0), (2, 2), (3, 0), (4, 4)) g(t, v))";
+
     private static final Relation RELATION = withMixed(Fixtures.json(
             "s",
             Kind.STREAM,
@@ -301,6 +304,45 @@ final class ExpressionsTest {
         String cause =
                 FlinkErrors.cause(assertThrows(RuntimeException.class, () -> query(sizes.formatted(5_001), false)));
         assertTrue(cause.contains("COLLECT_LIST has 100001 values"), cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFirstAndLastValueOfAFrameMayBeNull(boolean translated) throws Exception {
+        List<String[]> cases = """
+                FIRST_VALUE(x) OVER (ORDER BY t)                                          | null null null null
+                LAST_VALUE(x) OVER (ORDER BY t)                                           | null 2 null 4
+                FIRST_VALUE(x) RESPECT NULLS OVER (ORDER BY t ROWS 1 PRECEDING)           | null null 2 null
+                FIRST_VALUE(x) IGNORE NULLS OVER (ORDER BY t)                             | null 2 2 2
+                LAST_VALUE(x) IGNORE NULLS OVER (ORDER BY t)                              | null 2 2 4
+                LAST_VALUE(x) OVER (ORDER BY t ROWS BETWEEN 1 FOLLOWING AND 1 FOLLOWING)  | 2 null 4 null
+                1 + LAST_VALUE(x + 1) OVER (ORDER BY t)                                   | null 4 null 6
+                """.lines().map(line -> line.split(" +\\| ", -1)).toList();
+        String select = "SELECT " + cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")) + " FROM "
+                + GAPS + " ORDER BY t";
+        List<List<String>> rows = translated ? query(select, false) : run(open(), select);
+        assertEquals(
+                cases.stream().map(line -> line[1]).toList(),
+                IntStream.range(0, cases.size())
+                        .mapToObj(i -> rows.stream().map(row -> row.get(i)).collect(Collectors.joining(" ")))
+                        .toList());
+    }
+
+    @Test
+    void aViewKeepsItsTreatmentOfNulls() {
+        TableEnvironmentInternal flink = open();
+        flink.executeSql(
+                "CREATE VIEW filled AS SELECT t, LAST_VALUE(x) OVER w AS a, LAST_VALUE(x) IGNORE NULLS OVER w AS b FROM "
+                        + GAPS + " WINDOW w AS (ORDER BY t)");
+        assertEquals(List.of(List.of("null", "2")), run(flink, "SELECT a, b FROM filled WHERE t = 3"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LAG", "LEAD"})
+    void aFunctionThatCannotIgnoreNullsIsRefused(String function) {
+        String select = "SELECT " + function + "(x) IGNORE NULLS OVER (ORDER BY t) FROM " + GAPS;
+        String cause = FlinkErrors.cause(assertThrows(RuntimeException.class, () -> run(open(), select)));
+        assertTrue(cause.contains(function + " does not support IGNORE NULLS"), cause);
     }
 
     @Test

@@ -29,6 +29,11 @@ import org.junit.jupiter.api.DynamicTest;
 /** What happens to queries over time. The server has the jar of {@link #writeFunctions}. */
 record QueryScenarios(SqlCluster cluster) {
     private static final String EARLIEST = "SET 'auto.offset.reset' = 'earliest';";
+    private static final String MINI_BATCHES = """
+            SET 'table.exec.mini-batch.enabled' = 'true';
+            SET 'table.exec.mini-batch.allow-latency' = '1 s';
+            SET 'table.exec.mini-batch.size' = '100';
+            """;
 
     Stream<DynamicTest> all() {
         return Stream.of(
@@ -38,6 +43,8 @@ record QueryScenarios(SqlCluster cluster) {
                 dynamicTest("a declared stream keeps a blank before a string", this::blanks),
                 dynamicTest("with ksqlDB's semantics, a window's update is one record", this::windowUpdates),
                 dynamicTest("a push query's first and last value may be NULL", this::firstAndLastValues),
+                dynamicTest("a derived table's deletion has the time of its cause", this::derivedDeletions),
+                dynamicTest("a join refuses a derived table that lacks the times of its changes", this::untimedTables),
                 dynamicTest("deleted records and a recreated topic are reported", this::gaps),
                 dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
     }
@@ -142,6 +149,75 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
                 SELECT t, FIRST_VALUE(s) %1$s AS a, LAST_VALUE(s) %1$s AS b, LAST_VALUE(s) IGNORE NULLS %1$s AS c
                 FROM sparse EMIT CHANGES LIMIT 4
                 """.formatted("OVER (ORDER BY ROWTIMESTAMP ROWS 1 PRECEDING)")));
+    }
+
+    /** At 3000, member 1 is deleted and member 2 leaves the filter. Member 3 is the last record. */
+    private void derivedDeletions() throws Exception {
+        cluster.rows("""
+        CREATE TABLE MEMBERS (ID STRING PRIMARY KEY, RANKING INT) WITH (partitions=1);
+        CREATE STREAM ENTRIES (ID STRING, T BIGINT) WITH (partitions=1, timestamp='T');
+        INSERT INTO MEMBERS (ROWTIME, ID, RANKING) VALUES (1000, '1', 5), (1000, '2', 5), (3000, '2', 0);
+        INSERT INTO ENTRIES VALUES ('1', 2000), ('1', 4000), ('2', 2000), ('2', 4000);
+        """);
+        try (var producer = producer(Map.of())) {
+            producer.send(new ProducerRecord<String, String>("MEMBERS", 0, 3000L, "1", null))
+                    .get();
+        }
+        cluster.rows("INSERT INTO MEMBERS (ROWTIME, ID, RANKING) VALUES (5000, '3', 5)");
+        for (String setting : List.of("", "SET 'sql.semantics' = 'ksqldb';", MINI_BATCHES)) {
+            cluster.rows(setting + "CREATE TABLE RANKED AS SELECT ID, RANKING FROM MEMBERS WHERE RANKING > 0");
+            cluster.rows("CREATE TABLE EARLY AS SELECT * FROM RANKED WHERE ROWTIME <> 3000");
+            cluster.awaitTexts("SELECT ID FROM EARLY WHERE ID = '3'", "{'ID':'3'}");
+            assertEquals(
+                    List.of("{'ID':'1','T':2000}", "{'ID':'2','T':2000}"),
+                    cluster.texts("SELECT E.ID AS ID, T FROM ENTRIES E JOIN EARLY R ON E.ID = R.ID"),
+                    setting);
+            cluster.rows("DROP TABLE EARLY DELETE TOPIC; DROP TABLE RANKED DELETE TOPIC");
+        }
+
+        // Flink cannot derive a key that is constant.
+        cluster.rows("CREATE TABLE FOUNDER AS SELECT * FROM MEMBERS WHERE ID = '1'");
+        eventually()
+                .untilAsserted(() -> assertEquals(
+                        List.of("1000 row", "3000 deletion"),
+                        Topics.read(cluster.local.bootstrapServer(), "FOUNDER").stream()
+                                .map(record -> record.timestamp() + (record.value() == null ? " deletion" : " row"))
+                                .toList()));
+        cluster.rows("DROP TABLE FOUNDER DELETE TOPIC");
+    }
+
+    private void untimedTables() throws Exception {
+        cluster.rows("""
+        CREATE TABLE desks (id INT PRIMARY KEY, room INT) WITH (partitions=1);
+        CREATE TABLE chairs (id INT PRIMARY KEY, legs INT) WITH (partitions=1);
+        CREATE STREAM bookings (id INT) WITH (partitions=1);
+        """);
+        String join = "SELECT n FROM bookings b JOIN %1$s ON b.id = %1$s.id";
+        String counts = "SELECT id, COUNT(*) AS n FROM bookings GROUP BY id";
+        for (String definition : List.of(
+                "AS " + counts + " HAVING COUNT(*) < 2",
+                "WITH (retention_ms=86400000) AS " + counts,
+                "AS SELECT id, COUNT(*) AS n FROM (SELECT * FROM bookings) GROUP BY id",
+                "AS SELECT room AS id, COUNT(*) AS n FROM desks GROUP BY room",
+                "AS SELECT d.id, legs AS n FROM desks d LEFT JOIN chairs c ON d.id = c.id")) {
+            cluster.rows("CREATE TABLE untimed " + definition);
+            String error = cluster.error(join.formatted("untimed"));
+            assertTrue(error.contains("untimed does not record when"), definition + ": " + error);
+            cluster.rows("DROP TABLE untimed DELETE TOPIC");
+        }
+
+        cluster.rows("CREATE TABLE booked AS " + counts + "; CREATE TABLE rebooked AS SELECT * FROM booked");
+        String limited = "CREATE OR REPLACE TABLE booked AS " + counts + " HAVING id < 2";
+        String error = cluster.error(limited);
+        assertTrue(error.contains("CTAS_REBOOKED"), error);
+        cluster.rows("DROP TABLE rebooked DELETE TOPIC; DROP TABLE booked DELETE TOPIC");
+
+        cluster.rows(limited + "; CREATE TABLE rebooked AS SELECT * FROM booked");
+        cluster.terminateQueryOf("rebooked");
+        error = cluster.error(join.formatted("rebooked"));
+        assertTrue(error.contains("rebooked does not record when"), error);
+        assertEquals(List.of(), cluster.texts("SET 'sql.join.rows' = 'current';" + join.formatted("rebooked")));
+        cluster.rows("DROP TABLE rebooked DELETE TOPIC; DROP TABLE booked DELETE TOPIC");
     }
 
     private void gaps() throws Exception {

@@ -114,6 +114,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                 options.get(STAMPS),
                 options.get(NULL_KEYS),
                 context.getConfiguration().get(Operators.ROWS_STAY),
+                context.getConfiguration().get(Operators.TIMES_DELETIONS),
                 options.get(FUTURE_MS));
     }
 

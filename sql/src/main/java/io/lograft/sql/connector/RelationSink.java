@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param stamps whether the relation's timestamp column gives a record's time
  * @param nullKeys see {@link RelationFactory#NULL_KEYS}
  * @param rowsStay see {@link Operators#ROWS_STAY}
+ * @param timesDeletions see {@link Operators#TIMES_DELETIONS}
  * @param futureMs how far ahead of the clock a record's time may be
  */
 record RelationSink(
@@ -54,6 +55,7 @@ record RelationSink(
         boolean stamps,
         boolean nullKeys,
         boolean rowsStay,
+        boolean timesDeletions,
         long futureMs)
         implements DynamicTableSink {
     @Override
@@ -109,6 +111,7 @@ record RelationSink(
         private final Clients clients;
         private final boolean stamps;
         private final boolean nullKeys;
+        private final boolean timesDeletions;
         private final int time;
         private final int key;
         private final int tombstone;
@@ -120,6 +123,7 @@ record RelationSink(
             clients = sink.clients;
             stamps = sink.stamps;
             nullKeys = sink.nullKeys;
+            timesDeletions = sink.timesDeletions;
             time = sink.indexOf(Trailing.TIME);
             key = sink.indexOf(Trailing.RAW_KEY);
             tombstone = sink.indexOf(Trailing.TOMBSTONE);
@@ -152,9 +156,11 @@ record RelationSink(
             if (stamp != null && !isDeleted(row)) {
                 return stamp.millis(row);
             }
-            // A table's deletion has the old row's time, at which the row still existed. ksqlDB's semantics keep that
-            // time.
-            if (isDeleted(row) && relation.table() && !relation.value().layout().ksqlDb()) {
+            // Other deletions have the old row's time, at which it still existed. ksqlDB's semantics keep that time.
+            if (isDeleted(row)
+                    && relation.table()
+                    && !timesDeletions
+                    && !relation.value().layout().ksqlDb()) {
                 return null;
             }
             return time >= 0 && !row.isNullAt(time) && row.getLong(time) >= 0 ? row.getLong(time) : null;

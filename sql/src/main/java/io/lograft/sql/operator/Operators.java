@@ -16,6 +16,7 @@ import org.apache.flink.table.runtime.operators.aggregate.MiniBatchGlobalGroupAg
 import org.apache.flink.table.runtime.operators.aggregate.MiniBatchGroupAggFunction;
 import org.apache.flink.table.runtime.operators.aggregate.RecordCounter;
 import org.apache.flink.table.runtime.operators.bundle.KeyedMapBundleOperator;
+import org.apache.flink.table.runtime.operators.deduplicate.ProcTimeDeduplicateKeepLastRowFunction;
 import org.apache.flink.table.runtime.operators.join.stream.StreamingJoinOperator;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.GroupWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SessionWindowAssigner;
@@ -36,6 +37,13 @@ public final class Operators {
     /** Job configuration: whether rows never leave the result, so that the sink omits the deletions that Flink makes of updates. */
     public static final ConfigOption<Boolean> ROWS_STAY =
             ConfigOptions.key("lograft.rows.stay").booleanType().defaultValue(false);
+
+    /**
+     * Job configuration: whether a deleted row has the time of the record that deletes it. Only for a query that selects from one table,
+     * because a join or an aggregation would not recognize the old row.
+     */
+    public static final ConfigOption<Boolean> TIMES_DELETIONS =
+            ConfigOptions.key("lograft.deletions.timed").booleanType().defaultValue(false);
 
     /** Job configuration: the earliest start of a hopping window, in epoch milliseconds. */
     public static final ConfigOption<Long> HOP_START_MIN =
@@ -81,6 +89,11 @@ public final class Operators {
                     Internals.set(window, "trigger", ElementTriggers.every());
                 }
             }
+        } else if (job.get(TIMES_DELETIONS)
+                && operator instanceof KeyedProcessOperator<?, ?, ?> keyed
+                && keyed.getUserFunction() instanceof ProcTimeDeduplicateKeepLastRowFunction oldRows) {
+            Internals.set(
+                    keyed, "userFunction", new TimedDeletions(oldRows, ((InternalTypeInfo<?>) input).toRowType()));
         } else if (job.get(KEEPS_EMPTY_GROUPS) && operator instanceof KeyedProcessOperator<?, ?, ?> keyed) {
             keepEmptyGroups(keyed.getUserFunction());
         } else if (job.get(KEEPS_EMPTY_GROUPS) && operator instanceof KeyedMapBundleOperator<?, ?, ?, ?> bundles) {

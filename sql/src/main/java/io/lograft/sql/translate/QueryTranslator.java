@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.apache.flink.table.api.config.ExecutionConfigOptions;
 import org.jspecify.annotations.Nullable;
 
 /** Translates one query, clause by clause. */
@@ -118,6 +119,13 @@ public final class QueryTranslator {
         Map<String, String> options = new HashMap<>();
         if (!context.exact) {
             options.put(RelationFactory.EXACT.key(), "false");
+        }
+        if (sink.timesDeletions()) {
+            options.put(Operators.TIMES_DELETIONS.key(), "true");
+            // A mini-batch would merge the changes of a key, and has another operator.
+            options.put(ExecutionConfigOptions.TABLE_EXEC_MINIBATCH_ENABLED.key(), "false");
+            // A key's changes stay in order, and this operator would not recognize a deleted row with its new time.
+            options.put(ExecutionConfigOptions.TABLE_EXEC_SINK_UPSERT_MATERIALIZE.key(), "NONE");
         }
         if (context.ksqlDb && timing.push) {
             options.put(Operators.HOP_START_MIN.key(), "0");

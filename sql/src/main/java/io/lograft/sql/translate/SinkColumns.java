@@ -8,6 +8,7 @@ import io.lograft.sql.grammar.DialectParser.FieldContext;
 import io.lograft.sql.grammar.DialectParser.JoinContext;
 import io.lograft.sql.grammar.DialectParser.LiteralContext;
 import io.lograft.sql.grammar.DialectParser.OverContext;
+import io.lograft.sql.grammar.DialectParser.QueryContext;
 import io.lograft.sql.grammar.DialectParser.ReferenceContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.schema.Pseudocolumn;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +79,9 @@ final class SinkColumns {
                 trailing,
                 windowMs,
                 !select.partitions.isEmpty(),
-                Optional.ofNullable(scope.window).flatMap(Window::retention));
+                Optional.ofNullable(scope.window).flatMap(Window::retention),
+                table && expressions.context.exact && !timesEveryChange(),
+                table && timesDeletions());
     }
 
     private List<String> forStream() {
@@ -265,7 +269,11 @@ final class SinkColumns {
         if (!aggregates) {
             List<String> keys = primaryKey();
             if (keepsTime()) {
-                addTrailing(Trailing.TIME, time(source -> true));
+                addTrailing(
+                        Trailing.TIME,
+                        timesDeletions()
+                                ? Sql.of(select, scope.sources.get(0).field(Pseudocolumn.LOGRAFT_AS_OF))
+                                : time(source -> true));
             }
             return keys;
         }
@@ -309,6 +317,41 @@ final class SinkColumns {
                 && scope.sources.stream()
                         .allMatch(source -> source.relation() != null
                                 && (ksqlDb || source.relation().pseudocolumns().contains(Pseudocolumn.ROWTIME)));
+    }
+
+    /** Whether the result only filters and projects one table, so that each change has one record as its cause. */
+    private boolean timesDeletions() {
+        return expressions.context.exact && !aggregates && scope.sources.size() == 1 && isPlainAndTimed();
+    }
+
+    /**
+     * Whether each record of the result has the time of its cause. A row that is retracted from a join or an aggregation has only its old
+     * time, and two tables are not read in the order of their times.
+     */
+    private boolean timesEveryChange() {
+        if (timesDeletions()) {
+            return !Objects.requireNonNull(scope.sources.get(0).relation()).untimed();
+        }
+        return isPlainAndTimed()
+                && scope.sources.get(0).isStream()
+                && select.having == null
+                && IntStream.range(1, scope.sources.size()).allMatch(this::joinsWithoutRetractions);
+    }
+
+    private boolean isPlainAndTimed() {
+        return keepsTime()
+                && select.DISTINCT() == null
+                && !Trees.contains(select, QueryContext.class)
+                && !Trees.contains(select, OverContext.class)
+                && !(select.getParent().getParent() instanceof QueryContext query
+                        && (query.limit() != null || query.offset() != null));
+    }
+
+    /** A stream's join with a table is a lookup, if it has a condition and is not refused. */
+    private boolean joinsWithoutRetractions(int source) {
+        JoinContext join = select.join(source - 1);
+        return join.expression() != null
+                && (join.within() != null || scope.sources.get(source).isTable());
     }
 
     /** The first table's key identifies a row, provided that each join adds at most one row. */

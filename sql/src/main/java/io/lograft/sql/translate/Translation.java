@@ -1,6 +1,7 @@
 package io.lograft.sql.translate;
 
 import io.lograft.sql.operator.Operators;
+import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Sql;
 import java.time.Duration;
@@ -39,14 +40,18 @@ public record Translation(
      * @param windowMs see {@link Layout#windowMs}
      * @param partitioned whether PARTITION BY gives the key
      * @param retention that its window asks for
+     * @param untimed see {@link Relation#untimed}
+     * @param timesDeletions see {@link Operators#TIMES_DELETIONS}
      */
     public record Result(
             List<String> keys,
             List<Trailing> trailing,
             @Nullable Long windowMs,
             boolean partitioned,
-            Optional<Duration> retention) {
-        static final Result NONE = new Result(List.of(), List.of(), null, false, Optional.empty());
+            Optional<Duration> retention,
+            boolean untimed,
+            boolean timesDeletions) {
+        static final Result NONE = new Result(List.of(), List.of(), null, false, Optional.empty(), false, false);
     }
 
     public Translation withOperators(Map<String, String> options) {

@@ -182,6 +182,24 @@ final class QueryTranslatorTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT * FROM t WHERE id > 1                                           | false
+            SELECT k, LATEST_BY_OFFSET(v) FROM s GROUP BY k                        | false
+            SELECT name, COUNT(*) FROM s JOIN t ON v = id GROUP BY name            | false
+            SELECT s.k, COUNT(*) FROM s JOIN r WITHIN 1 HOUR ON s.k = r.k GROUP BY s.k | false
+            SELECT s.k, COUNT(*) FROM s LEFT JOIN r ON s.k = r.k GROUP BY s.k      | true
+            SELECT k, SUM(v) FROM s GROUP BY k HAVING SUM(v) > 0                   | true
+            SELECT k, SUM(v) AS n FROM s GROUP BY k ORDER BY n LIMIT 3             | true
+            SELECT DISTINCT id, name FROM t                                        | true
+            SELECT * FROM t WHERE id IN (SELECT uid FROM u)                        | true
+            SELECT name, COUNT(*) FROM t GROUP BY name                             | true
+            SELECT id, other FROM t JOIN u ON id = uid                             | true
+            """)
+    void aTableIsUntimedIfAJoinOrAnAggregationCanRetractItsRows(String query, boolean untimed) {
+        assertEquals(untimed, translate(query, Target.TABLE).result().untimed());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"SELECT k, COUNT(*) FROM s GROUP BY k", "SELECT * FROM t"})
     void aNewTableKeepsEventTimeAndAReplacedOneItsState(String query) {
         assertEquals(

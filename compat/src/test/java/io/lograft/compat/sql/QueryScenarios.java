@@ -3,6 +3,7 @@ package io.lograft.compat.sql;
 import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -45,6 +46,7 @@ record QueryScenarios(SqlCluster cluster) {
                 dynamicTest("a push query's first and last value may be NULL", this::firstAndLastValues),
                 dynamicTest("a derived table's deletion has the time of its cause", this::derivedDeletions),
                 dynamicTest("a join refuses a derived table that lacks the times of its changes", this::untimedTables),
+                dynamicTest("a query that starts removes the files of abandoned transactions", this::abandonedFiles),
                 dynamicTest("deleted records and a recreated topic are reported", this::gaps),
                 dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
     }
@@ -218,6 +220,31 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
         assertTrue(error.contains("rebooked does not record when"), error);
         assertEquals(List.of(), cluster.texts("SET 'sql.join.rows' = 'current';" + join.formatted("rebooked")));
         cluster.rows("DROP TABLE rebooked DELETE TOPIC; DROP TABLE booked DELETE TOPIC");
+    }
+
+    /** A kill leaves such a file if it comes between the start of a checkpoint and its completion. */
+    private void abandonedFiles() throws Exception {
+        cluster.rows(EARLIEST + """
+        CREATE STREAM drafts (n INT) WITH (partitions=1);
+        INSERT INTO drafts VALUES (1);
+        CREATE STREAM fair_copies AS SELECT n FROM drafts;
+        """);
+        eventually()
+                .until(() -> !Topics.values(cluster.local.bootstrapServer(), "fair_copies")
+                        .isEmpty());
+        String id = cluster.queryOf("fair_copies").get("id").asText();
+        cluster.rows("PAUSE " + id);
+        Path abandoned;
+        try (Stream<Path> queries = Files.list(cluster.server.directory().resolve("state/checkpoints"))) {
+            abandoned =
+                    Files.createFile(queries.filter(query -> query.toString().endsWith(id))
+                            .findFirst()
+                            .orElseThrow()
+                            .resolve("uncommitted-987654321-0"));
+        }
+        cluster.rows("RESUME " + id);
+        assertFalse(Files.exists(abandoned));
+        cluster.rows("DROP STREAM fair_copies DELETE TOPIC");
     }
 
     private void gaps() throws Exception {

@@ -8,11 +8,18 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.flink.connector.kafka.sink.KafkaCommittable;
+import org.apache.flink.core.fs.FileStatus;
 import org.apache.flink.core.fs.FileSystem;
 import org.apache.flink.core.fs.Path;
 import org.apache.flink.util.OperatingSystem;
+import org.apache.flink.util.function.SupplierWithException;
 
 /**
  * What a query's sink keeps beside Flink's checkpoints: an empty file for each transaction that a checkpoint may count as written, until
@@ -20,6 +27,8 @@ import org.apache.flink.util.OperatingSystem;
  */
 public final class CheckpointDirectory implements Serializable {
     private static final long serialVersionUID = 1L;
+
+    private static final String PREFIX = "uncommitted-";
 
     private final Path directory;
     /** The sizes of the files when they were synced. Flink only appends to a file. */
@@ -30,7 +39,7 @@ public final class CheckpointDirectory implements Serializable {
     }
 
     Path fileOf(KafkaCommittable transaction) {
-        return new Path(directory, "uncommitted-" + transaction.getProducerId() + "-" + transaction.getEpoch());
+        return new Path(directory, PREFIX + transaction.getProducerId() + "-" + transaction.getEpoch());
     }
 
     /** Call it before the checkpoint that includes the transaction can complete. */
@@ -46,6 +55,30 @@ public final class CheckpointDirectory implements Serializable {
         files().delete(fileOf(transaction), false);
         if (!files().isDistributedFS()) {
             force(local());
+        }
+    }
+
+    /**
+     * Deletes the files of the transactions whose checkpoint never completed. No job of the query may be running.
+     *
+     * @param included gives the transactions of the latest checkpoint; it is asked only if there is a file
+     */
+    public void forgetAllBut(SupplierWithException<List<KafkaCommittable>, IOException> included) throws IOException {
+        FileStatus[] children = files().listStatus(directory);
+        if (children == null) {
+            throw new IOException("cannot list " + directory);
+        }
+        Set<String> abandoned = Stream.of(children)
+                .map(child -> child.getPath().getName())
+                .filter(name -> name.startsWith(PREFIX))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (abandoned.isEmpty()) {
+            return;
+        }
+        included.get()
+                .forEach(transaction -> abandoned.remove(fileOf(transaction).getName()));
+        for (String name : abandoned) {
+            files().delete(new Path(directory, name), false);
         }
     }
 

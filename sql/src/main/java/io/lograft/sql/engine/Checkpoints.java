@@ -1,5 +1,6 @@
 package io.lograft.sql.engine;
 
+import io.lograft.sql.connector.CheckpointDirectory;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -91,6 +92,10 @@ final class Checkpoints {
             }
         }
         return options;
+    }
+
+    CheckpointDirectory transactions() {
+        return new CheckpointDirectory(directory.toString());
     }
 
     Optional<Path> latestPath() throws IOException {

@@ -74,6 +74,12 @@ final class OpenTransactions {
         await(topics.admin().fenceProducers(open()).all());
     }
 
+    /** Deletes the files of the transactions that no job will commit. No job of the query may be running. */
+    void forgetAbandoned(Checkpoints checkpoints) throws IOException {
+        Optional<Path> latest = checkpoints.latestPath();
+        checkpoints.transactions().forgetAllBut(() -> latest.isPresent() ? included(latest.get()) : List.of());
+    }
+
     private List<String> open() {
         return await(topics.admin()
                         .listTransactions(new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING)))

@@ -387,6 +387,7 @@ public final class PersistentQueries {
             Map<String, String> options = new HashMap<>(RESTARTS);
             options.putAll(query.configuration());
             options.putAll(checkpoints(query.id()).resume());
+            new OpenTransactions(topics, group(query)).forgetAbandoned(checkpoints(query.id()));
             options.put("pipeline.name", name(query));
             options.put(RelationFactory.GROUP.key(), group(query));
             run.job = planner.restore(query, planner.relations(Session.NEW, new Access(null)), options)

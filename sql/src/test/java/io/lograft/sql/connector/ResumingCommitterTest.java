@@ -62,6 +62,15 @@ final class ResumingCommitterTest {
         assertTrue(checkpoints.isUncommitted(TRANSACTION));
     }
 
+    @Test
+    void onlyTheTransactionsOfTheLatestCheckpointKeepTheirFiles() throws Exception {
+        KafkaCommittable abandoned = new KafkaCommittable(7, (short) 21, "query/0-1", null);
+        checkpoints.notePrepared(abandoned);
+        checkpoints.forgetAllBut(() -> List.of(TRANSACTION));
+        assertFalse(checkpoints.isUncommitted(abandoned));
+        assertThrows(IOException.class, () -> commit(refusal(true)));
+    }
+
     /** As Flink's Kafka committer reports it. */
     private static Consumer<CommitRequest<KafkaCommittable>> refusal(boolean expired) {
         return expired

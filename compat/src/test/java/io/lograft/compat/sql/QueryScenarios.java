@@ -259,7 +259,8 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
             String id = cluster.queryOf("kept").get("id").asText();
             awaitKept(1);
 
-            // Offset 1 is the transaction's marker, which the query has passed.
+            // Offset 1 is the transaction's marker. The checkpoint of the result may have come just before it.
+            eventually().until(() -> checkpointedOffset(admin, id, "brief") == 2);
             cluster.rows("PAUSE " + id + "; INSERT INTO brief VALUES (2), (3), (4)");
             admin.deleteRecords(Map.of(new TopicPartition("brief", 0), RecordsToDelete.beforeOffset(4)))
                     .all()
@@ -280,6 +281,15 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
             eventually().until(() -> cluster.metrics().contains("query_up{query=\"" + id + "\"} 1.0"));
         }
         cluster.rows("DROP STREAM kept DELETE TOPIC");
+    }
+
+    /** A query's group gets the offsets of each completed checkpoint. Returns -1 before the first. */
+    private static long checkpointedOffset(Admin admin, String query, String topic) throws Exception {
+        var committed = admin.listConsumerGroupOffsets("_lograft-sql-default-" + query)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(new TopicPartition(topic, 0));
+        return committed == null ? -1 : committed.offset();
     }
 
     private void awaitKept(int... numbers) {

@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The SQL server over many queries, and over a change of servers. */
+/** The SQL server over many queries, and over a change of servers. {@code -Dlograft.queries=500} runs the soak's size. */
 @Tag("long")
 final class SqlEnduranceIT {
+    private static final int QUERIES = Integer.getInteger("lograft.queries", 20);
     private static final double METASPACE_GROWTH_BYTES_MAX = 4 << 20;
 
     private SqlCluster cluster;
@@ -32,13 +33,14 @@ final class SqlEnduranceIT {
     }
 
     @Test
-    void fiveHundredDroppedQueriesLeaveNothingBehind() throws Exception {
+    void droppedQueriesLeaveNothingBehind() throws Exception {
         QueryCycles cycles = new QueryCycles(cluster);
+        int warmUp = QUERIES * 2 / 5;
         cycles.run(3);
         // Flink's caches of generated classes fill up first.
-        cycles.assertFlat(197);
+        cycles.assertFlat(warmUp - 3);
         double before = cycles.metaspaceBytes();
-        cycles.assertFlat(300);
+        cycles.assertFlat(QUERIES - warmUp);
         double grown = cycles.metaspaceBytes() - before;
         assertTrue(grown < METASPACE_GROWTH_BYTES_MAX, "the metaspace has grown by " + grown + " bytes");
     }

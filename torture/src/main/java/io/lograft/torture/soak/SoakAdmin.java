@@ -132,6 +132,7 @@ final class SoakAdmin implements AutoCloseable {
 
     private void move() throws Exception {
         moves.step();
+        moves.count(journal);
     }
 
     private void changeConfig() throws Exception {

@@ -113,6 +113,7 @@ public final class ClientSoak implements Scenario {
             try (SoakProcess application =
                     new SoakProcess(cluster.admin(), TOPIC, stage.settings().load(), sampleMs, stage.directory())) {
                 breakThings(application);
+                awaitEvidence(application);
                 application.end(END_LIMIT_MS);
                 judge(application);
             }
@@ -136,6 +137,23 @@ public final class ClientSoak implements Scenario {
             }
             await.pass(endMs - stage.clock().monotonicMs());
             report.figure("changes of a partition's leader", leaderEpochs() - epochs);
+        }
+
+        /** A slow machine needs longer for what the verdict rests on, which is no anomaly. */
+        private void awaitEvidence(SoakProcess application) throws Exception {
+            long giveUpMs = stage.clock().monotonicMs() + FULL_ISR_GIVE_UP_MS;
+            while (application.isAlive() && stage.clock().monotonicMs() < giveUpMs) {
+                SoakOutcome outcome = application.outcome();
+                if (outcome.counts().getOrDefault(SoakOutcome.MOVES_COMPLETED, 0L) > 0
+                        && Flatness.hasEnough(outcome.samples(), warmSeconds())) {
+                    return;
+                }
+                await.pass(SAMPLE_MS_MIN);
+            }
+        }
+
+        private long warmSeconds() {
+            return Math.min(WARM_SECONDS, runMs / 4_000);
         }
 
         private void strike(Fault fault, int round, SoakProcess application) throws Exception {
@@ -198,7 +216,7 @@ public final class ClientSoak implements Scenario {
             if (outcome.counts().getOrDefault(SoakOutcome.MOVES_COMPLETED, 0L) == 0) {
                 report.violated("no partition moved all the time");
             }
-            Flatness.check(outcome.samples(), Math.min(WARM_SECONDS, runMs / 4_000), report);
+            Flatness.check(outcome.samples(), warmSeconds(), report);
             report.verdict(Checker.check(application.historyFile()));
         }
     }

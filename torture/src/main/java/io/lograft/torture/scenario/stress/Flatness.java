@@ -36,6 +36,11 @@ public final class Flatness {
         check("", 0, samples, fromSecond, report);
     }
 
+    /** Whether there are enough samples from this second on for a check. */
+    static boolean hasEnough(List<SoakSample> samples, long fromSecond) {
+        return samples.stream().filter(sample -> sample.second() >= fromSecond).count() >= SAMPLES_MIN;
+    }
+
     /** As {@link #check(List, long, Report)}, for the server of this name. */
     public static void checkServer(String name, List<SoakSample> samples, long fromSecond, Report report) {
         check(name + ": ", SERVER_SLACK_PERCENT, samples, fromSecond, report);

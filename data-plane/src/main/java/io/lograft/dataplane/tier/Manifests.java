@@ -95,6 +95,7 @@ final class Manifests {
                 .clearEndPosition()
                 .clearTransactions()
                 .clearEpochs()
+                .clearLost()
                 .setBegunAtMs(manifest.getExtentsCount() == 0 ? manifest.getBegunAtMs() : nowMs)
                 .setSweptTo(Math.min(offset, manifest.getSweptTo()));
     }

@@ -6,7 +6,9 @@ import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
@@ -20,7 +22,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Scrub {
     private static final Logger LOG = LogManager.getLogger(Scrub.class);
+
+    /** Of those that are only in the store, and as many of those that the local log has. */
     private static final int LOSSES_MAX = 100;
+
     private static final int TICKS_BETWEEN_ATTEMPTS = 8;
     private static final long NONE = -1;
 
@@ -33,13 +38,19 @@ final class Scrub {
     /** By the object's name, which sorts by offset. */
     private final TreeMap<String, Extent> losses = new TreeMap<>();
 
+    /** The losses that a repair may help, and has not been tried for. */
+    private final TreeSet<String> fresh = new TreeSet<>();
+
     private String problem = "";
     private boolean running;
 
     /** Counts the rewrites of the manifest, which outdate a step in progress. */
     private int generation;
 
+    /** The first pass begins with the local records, for which it is not too late. */
     private long passOffset;
+
+    private boolean passIsPartial;
     private long passDueMs = Long.MIN_VALUE;
     private boolean hasTurn;
     private long suspectOffset = NONE;
@@ -54,6 +65,8 @@ final class Scrub {
         this.manifest = manifest;
         this.storage = objects.bucket().storage();
         this.loop = objects.bucket().loop();
+        this.passOffset = log.localStartOffset();
+        this.passIsPartial = log.hasEvicted();
     }
 
     /** A read of this offset has failed. */
@@ -65,14 +78,24 @@ final class Scrub {
         }
     }
 
+    /** Takes over what an earlier leader has found. */
+    void onClaim(Manifest claimed) {
+        claimed.getLostList().forEach(this::note);
+    }
+
+    /** For the manifest. */
+    List<Extent> losses() {
+        return List.copyOf(losses.values());
+    }
+
     /** The manifest names none of its earlier objects any more. */
     void onRewrite() {
         generation++;
         losses.clear();
+        problem = "";
         passOffset = 0;
     }
 
-    /** At most {@value #LOSSES_MAX}. */
     int lostObjects() {
         return losses.size();
     }
@@ -80,8 +103,8 @@ final class Scrub {
     /** Local records from this offset on may be the only copy. */
     long keepFrom() {
         return losses.values().stream()
+                .filter(this::isLocal)
                 .map(ObjectName::rangeOf)
-                .filter(range -> range.endOffset() > log.localStartOffset())
                 .mapToLong(ObjectName::startOffset)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -102,7 +125,10 @@ final class Scrub {
 
     /** Starts a step if one is due. */
     void tick() {
-        losses.values().removeIf(this::isDeleted);
+        if (losses.values().removeIf(this::isDeleted)) {
+            problem = "";
+        }
+        fresh.retainAll(losses.keySet());
         long nowMs = loop.clock().monotonicMs();
         if (manifest.get().getExtentsCount() == 0) {
             problem = "";
@@ -111,7 +137,10 @@ final class Scrub {
         if (running || nowMs < notBeforeMs) {
             return;
         }
-        if (!losses.isEmpty() && nowMs >= recheckDueMs) {
+        if (!fresh.isEmpty()) {
+            Extent lost = Objects.requireNonNull(losses.get(fresh.pollFirst()));
+            run(() -> verify(lost.getEndOffset() - 1));
+        } else if (!losses.isEmpty() && nowMs >= recheckDueMs) {
             recheckDueMs = nowMs + TICKS_BETWEEN_ATTEMPTS * storage.settings().tickMs();
             Map.Entry<String, Extent> later = losses.higherEntry(rechecked);
             Map.Entry<String, Extent> next = later != null ? later : losses.firstEntry();
@@ -161,12 +190,20 @@ final class Scrub {
                     if (own != generation) {
                         return;
                     }
-                    boolean complete = result.endOffset() >= inspected.getEndOffset();
-                    passOffset = complete ? 0 : result.endOffset();
-                    passDueMs = loop.clock().monotonicMs()
-                            + (complete ? storage.settings().scrubIntervalMs() : 0);
                     hasTurn = false;
-                    note(result.lost());
+                    for (Extent lost : result.lost()) {
+                        if (!note(lost) && isLocal(lost)) {
+                            passOffset = lost.getStartOffset(); // The pass continues here once repairs have made room.
+                            return;
+                        }
+                    }
+                    passOffset = result.endOffset();
+                    if (passOffset >= inspected.getEndOffset()) {
+                        passDueMs = loop.clock().monotonicMs()
+                                + (passIsPartial ? 0 : storage.settings().scrubIntervalMs());
+                        passIsPartial = false;
+                        passOffset = 0;
+                    }
                 });
     }
 
@@ -177,10 +214,13 @@ final class Scrub {
                 return Async.done();
             }
             if (result.lost().isEmpty()) {
-                losses.values().removeIf(lost -> lost.getStartOffset() <= offset && offset < lost.getEndOffset());
+                if (losses.values().removeIf(lost -> lost.getStartOffset() <= offset && offset < lost.getEndOffset())) {
+                    recheckDueMs = Long.MIN_VALUE;
+                }
                 return Async.done();
             }
-            note(result.lost());
+            note(result.lost().get(0));
+            fresh.remove(result.lost().get(0).getObject());
             return repair(result.lost().get(0));
         });
     }
@@ -200,13 +240,25 @@ final class Scrub {
         });
     }
 
-    private void note(List<Extent> found) {
-        for (Extent lost : found) {
-            if (!isDeleted(lost) && losses.size() < LOSSES_MAX && losses.putIfAbsent(lost.getObject(), lost) == null) {
-                recheckDueMs = Long.MIN_VALUE;
-                LOG.error("Tiered storage has lost or damaged {}.", objects.key(lost.getObject()));
-            }
+    /** False if there is no room for it. */
+    private boolean note(Extent lost) {
+        if (isDeleted(lost) || losses.containsKey(lost.getObject())) {
+            return true;
         }
+        boolean local = isLocal(lost);
+        if (losses.values().stream().filter(known -> isLocal(known) == local).count() >= LOSSES_MAX) {
+            return false;
+        }
+        losses.put(lost.getObject(), lost);
+        if (local) {
+            fresh.add(lost.getObject());
+        }
+        LOG.error("Tiered storage has lost or damaged {}.", objects.key(lost.getObject()));
+        return true;
+    }
+
+    private boolean isLocal(Extent extent) {
+        return ObjectName.rangeOf(extent).endOffset() > log.localStartOffset();
     }
 
     /** Retention may also have deleted it while it was inspected. */

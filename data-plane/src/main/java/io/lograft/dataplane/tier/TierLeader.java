@@ -10,6 +10,7 @@ import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.Tiering;
 import io.lograft.proto.tier.v1.Manifest;
 import io.lograft.proto.tier.v1.SpanningTransaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +51,6 @@ final class TierLeader {
     private boolean transactionsEnded;
     private boolean nothingToDelete;
     private boolean running;
-    private long heldFrom = Long.MAX_VALUE;
     private long retryAtMs = Long.MIN_VALUE;
     private int retryTicks = 1;
     private String problem = "";
@@ -135,7 +135,10 @@ final class TierLeader {
         }
         if (agrees && (mode() == Tiering.Mode.UPLOAD || mode() == Tiering.Mode.KEEP)) {
             scrub.tick();
-            holdEviction();
+            // Only a write of the manifest raises the limit again, because the one in memory may be outdated.
+            if (scrub.keepFrom() < log.uploadedEndOffset()) {
+                tiered.noteUploaded(scrub.keepFrom());
+            }
         }
         if (mode() != Tiering.Mode.UPLOAD || !hasPending()) {
             pendingSinceMs = NOTHING_PENDING;
@@ -144,19 +147,6 @@ final class TierLeader {
         }
         report();
         run();
-    }
-
-    /** Only a claim raises the limit again, because the manifest in memory may be outdated. */
-    private void holdEviction() {
-        if (scrub.keepFrom() < log.uploadedEndOffset()) {
-            tiered.noteUploaded(scrub.keepFrom());
-        }
-        if (scrub.keepFrom() <= heldFrom) {
-            heldFrom = scrub.keepFrom();
-        } else if (!running) {
-            heldFrom = scrub.keepFrom();
-            version = null;
-        }
     }
 
     private boolean hasPending() {
@@ -235,6 +225,7 @@ final class TierLeader {
                     retention.forget();
                 }
                 sweep.onClaim();
+                scrub.onClaim(claimed.value());
                 completeAtMs = Math.max(completeAtMs, claimed.value().getCoveredAtMs());
                 take(claimed);
                 if (hasPending() && completeAtMs > 0) {
@@ -280,8 +271,8 @@ final class TierLeader {
                     : sweep.step(manifest);
         }
         requireContinuity();
-        return retention
-                .apply(manifest, config)
+        // Retention may need a lost page of a backup that is about to be rewritten.
+        return (manifest.getCompacted() && scrub.lostObjects() > 0 ? Async.done() : retention.apply(manifest, config))
                 .thenCompose(nothing -> closed ? CompletableFuture.completedFuture(false) : update())
                 .thenCompose(more -> sweep.step(manifest).thenApply(moreToDelete -> {
                     problem = "";
@@ -321,7 +312,8 @@ final class TierLeader {
                 : Manifests.from(manifest, log.startOffset(), nowMs);
         if (!due && !rewrites) {
             boolean changed = draft.getStartOffset() != manifest.getStartOffset()
-                    || sweep.sweptTo(manifest) != manifest.getSweptTo();
+                    || sweep.sweptTo(manifest) != manifest.getSweptTo()
+                    || !scrub.losses().equals(manifest.getLostList());
             return (changed ? commit(draft, false) : Async.done()).thenApply(nothing -> false);
         }
         if (rewrites) {
@@ -363,6 +355,7 @@ final class TierLeader {
         if (rewritten) {
             sweep.onRewrite();
         }
+        draft.clearLost().addAllLost(rewritten ? List.of() : scrub.losses());
         draft.setSweptTo(rewritten ? 0 : sweep.sweptTo(manifest));
         return objects.replace(draft, Objects.requireNonNull(version)).thenAccept(stored -> {
             if (rewritten) {

@@ -52,7 +52,7 @@ class TieredScrubTest {
     @Test
     void aLostObjectOfEvictedRecordsIsReportedUntilItIsBack() {
         upload("delete");
-        evict();
+        evict("0");
         region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
         String name = dataObjects().get(0);
         Versioned content = objects().remove(name);
@@ -75,8 +75,14 @@ class TieredScrubTest {
                 .forEach(objects()::remove);
         region.await("Scrub", () -> !lost().isEmpty());
 
-        evict();
+        evict("0");
         scheduler.runFor(30_000);
+        for (SimulatedNode node : region.cluster().nodes()) {
+            node.kill();
+            scheduler.runFor(10_000);
+            node.restart();
+            region.await("Progress", region.cluster()::isHealed);
+        }
         assertEquals(List.of(0L, 0L, 0L), localStarts());
 
         all.forEach(objects()::putIfAbsent);
@@ -84,10 +90,30 @@ class TieredScrubTest {
     }
 
     @Test
-    void aBackupThatLacksAnObjectIsRewritten() {
+    void manyLostObjectsOfEvictedRecordsHideNoneThatCanBeRepaired() {
+        upload("delete");
+        region.writeBatches(3_000);
+        evict("0");
+        scheduler.runFor(30_000);
+        evict("-2");
+        List<String> evicted = dataObjects();
+        assertTrue(evicted.size() > 100, evicted.size() + " objects");
+        region.writeBatches(150);
+        scheduler.runFor(30_000);
+        List<String> all = dataObjects();
+        all.forEach(objects()::remove);
+        for (int waits = 0; waits < 60 && !objects().containsKey(all.get(all.size() - 1)); waits++) {
+            scheduler.runFor(10_000);
+        }
+        assertTrue(objects().containsKey(all.get(all.size() - 1)));
+    }
+
+    @Test
+    void aBackupThatLacksItsObjectsIsRewritten() {
         upload("compact");
         List<String> before = dataObjects();
-        objects().remove(before.get(0));
+        objects().keySet().removeIf(name -> name.contains("/0/data/"));
+        region.cluster().nodes().get(0).kill();
         region.await("Repair", () -> dataObjects().stream().anyMatch(name -> !before.contains(name)));
         region.await("Repair", () -> lost().isEmpty());
     }
@@ -103,12 +129,12 @@ class TieredScrubTest {
         assertFalse(dataObjects().isEmpty());
     }
 
-    private void evict() {
+    private void evict(String afterMs) {
         region.call(
                 Rpc.ALTER_CONFIG,
                 AlterConfigRequest.newBuilder()
                         .setResource(ConfigResource.newBuilder().setTopic(Workload.TOPIC))
-                        .putSet("local.retention.ms", "0")
+                        .putSet("local.retention.ms", afterMs)
                         .build(),
                 AlterConfigResponse::getError);
     }

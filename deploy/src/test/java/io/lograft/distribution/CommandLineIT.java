@@ -412,6 +412,8 @@ final class CommandLineIT {
         produce.await(LIMIT).expect(0);
         String lines = numbers(5_000);
         assertEquals(lines + lines + lines + lines, consumeAll("moving").out());
+        // Its partitions now differ in their number of replicas, which is not healthy.
+        shell.lograft("topic", "delete", "moving").expect(0);
     }
 
     private void move(String partition, String replicas) throws IOException, InterruptedException {
@@ -456,6 +458,7 @@ final class CommandLineIT {
         refused(5, "absent", "topic", "reassign", "absent", "--replicas", "1,2");
         refused(1, "twice", "topic", "reassign", "planned:0", "--replicas", "1,1");
         refused(2, "TOPIC", "topic", "reassign", "--replicas", "1,2");
+        shell.lograft("topic", "delete", "planned").expect(0);
     }
 
     @Test

@@ -146,8 +146,9 @@ public final class SecurityCalls {
     private void deleteAcls(DeleteAclsRequest message, Request request, CallReply<DeleteAclsResponse> reply) {
         Function<Error, DeleteAclsResponse> refusal =
                 error -> DeleteAclsResponse.newBuilder().setError(error).build();
-        keepingAdministrator(
-                        DeleteAcls::decide,
+        this.<DeleteAclsRequest, DeleteAclsResponse>keepingAdministrator(
+                        (image, asked, nowMs) -> DeleteAcls.decide(
+                                image, asked.toBuilder().clearValidateOnly().build(), nowMs),
                         forward(ControlRequest.Builder::setDeleteAcls, ControlResponse::getDeleteAcls, refusal),
                         refusal)
                 .handle(message, request, reply);
@@ -182,7 +183,8 @@ public final class SecurityCalls {
         Function<Error, CreateAclsResponse> refusal =
                 error -> CreateAclsResponse.newBuilder().setError(error).build();
         Handler<CreateAclsRequest, CreateAclsResponse> forward = keepingAdministrator(
-                CreateAcls::decide,
+                (image, asked, nowMs) -> CreateAcls.decide(
+                        image, asked.toBuilder().clearValidateOnly().build(), nowMs),
                 forward(
                         ControlRequest.Builder::setCreateAcls,
                         answer -> answer.getCreateAcls().toBuilder()

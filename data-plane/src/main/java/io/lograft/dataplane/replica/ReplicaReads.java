@@ -199,8 +199,9 @@ final class ReplicaReads {
     }
 
     private void endOutOfRange(Subscription subscription, String message) {
-        // Offset 0 usually means "from the beginning", wherever that is.
-        if (epochStart != FOLLOWING && subscription.offset() > 0 && subscription.offset() < log.startOffset()) {
+        // Offset 0 usually means "from the beginning", wherever that is, and a single missing offset is usually a
+        // transaction's marker.
+        if (epochStart != FOLLOWING && subscription.offset() > 0 && subscription.offset() + 1 < log.startOffset()) {
             gauges.fetchedBelowStart();
         }
         endAtWrongPosition(

@@ -55,7 +55,8 @@ final class NodeCheck {
         }
         for (VoterDescription voter : quorum.voters()) {
             long behind = quorum.commitIndex() - voter.commitIndex();
-            if (!missing.contains(voter) && behind > BEHIND_ENTRIES_MAX) {
+            // A new leader reports 0 until it has heard the voter's index.
+            if (!missing.contains(voter) && voter.commitIndex() > 0 && behind > BEHIND_ENTRIES_MAX) {
                 findings.add(new Finding(
                         Severity.DEGRADED,
                         "voter-behind",

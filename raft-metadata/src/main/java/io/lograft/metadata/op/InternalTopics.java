@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.CreateTopicRequest;
@@ -45,6 +46,12 @@ public final class InternalTopics {
     /** How the topic is created, the numbers of its partitions and copies apart; null if there is no such internal topic. */
     static CreateTopicRequest definition(String name) {
         return isInternal(name) ? GROUPS.toBuilder().setName(name).build() : null;
+    }
+
+    /** The replication factor of an internal topic in a cluster that has enough brokers. */
+    public static int wantedReplicas(ClusterImage image) {
+        int configured = ClusterConfigs.offsetsReplicationFactor(image);
+        return configured > 0 ? configured : Limits.AUTOMATIC_FACTOR_MAX;
     }
 
     /** Whether Kafka has an internal topic of this name. */

@@ -33,12 +33,12 @@ public final class GroupProblems implements NodeProblems.Source {
         for (GroupFigures.Lag lag : now.lags()) {
             if (lag.deleted() > 0) {
                 found.add(Finding.ofFeature(
-                        // An abandoned group keeps its offsets, and would otherwise degrade the cluster permanently.
-                        now.members().getOrDefault(lag.group(), 0) > 0 ? Severity.DEGRADED : Severity.HINT,
+                        // Abandoned offsets stay, and would otherwise degrade the cluster permanently.
+                        lag.hasMember() ? Severity.DEGRADED : Severity.HINT,
                         "unread-records-deleted",
                         lag.deleted() + " offsets of topic '" + lag.topic() + "' were deleted before group "
                                 + Values.shown(lag.group())
-                                + " committed them; start its consumers, or delete the group if it is unused",
+                                + " committed them; start its consumers, or if it no longer reads the topic, run `lograft group delete-offsets`",
                         "lograft group describe " + Finding.quoted(lag.group())));
             }
         }
@@ -65,11 +65,14 @@ public final class GroupProblems implements NodeProblems.Source {
                         partition.getProblemIsFailing() ? "queue-records-failing" : "queue-blocked",
                         name + " cannot finish records of topic '" + queue.topic() + "': " + partition.getProblem(),
                         next)));
-        long discarded = discards.note(
-                List.of(queue.queue(), queue.topic()),
-                queue.partitions().stream()
-                        .mapToLong(QueuePartition::getDiscarded)
-                        .sum());
+        // A sum that lacks partitions would grow when they answer again.
+        long discarded = queue.unknownPartitions() > 0
+                ? discards.recent(List.of(queue.queue(), queue.topic()))
+                : discards.note(
+                        List.of(queue.queue(), queue.topic()),
+                        queue.partitions().stream()
+                                .mapToLong(QueuePartition::getDiscarded)
+                                .sum());
         if (discarded > 0) {
             found.add(Finding.ofFeature(
                     Severity.DEGRADED,

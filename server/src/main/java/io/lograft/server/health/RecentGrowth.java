@@ -30,6 +30,12 @@ final class RecentGrowth<K> {
         return recent + added;
     }
 
+    /** As {@link #note}, for a count that cannot be read now. */
+    long recent(K key) {
+        Seen before = seen.get(key);
+        return before == null ? 0 : note(key, before.count());
+    }
+
     /** Forgets the counts that nobody has noted for a minute, such as those of a deleted queue. */
     void forgetUnused() {
         long nowMs = clock.monotonicMs();

@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 
 /** Partitions that were assigned fewer replicas than their data asks for, and elections that may have lost records. */
 public final class ReplicaProblems implements NodeProblems.Source {
-    /** The default replication factor. */
-    private static final int INTERNAL_FACTOR_MAX = 3;
-
     private final int broker;
     private final Supplier<ClusterImage> image;
     private final LongSupplier lossyElections;
@@ -35,16 +32,15 @@ public final class ReplicaProblems implements NodeProblems.Source {
 
     /**
      * By topic. A topic's factor is that of its most replicated partition. Offsets and transactions must survive what the topics survive,
-     * so an internal topic's is that of the most replicated topic, up to the default.
+     * so an internal topic's is that of the most replicated topic, up to the configured one or the default.
      */
     public static Map<String, Shortfall> belowFactor(ClusterImage image) {
         int highest =
                 image.topics().stream().mapToInt(ReplicaProblems::factor).max().orElse(0);
+        int internal = Math.min(InternalTopics.wantedReplicas(image), highest);
         Map<String, Shortfall> found = new TreeMap<>();
         for (TopicImage topic : image.topics()) {
-            int factor = Math.max(
-                    factor(topic),
-                    InternalTopics.isInternal(topic.name()) ? Math.min(INTERNAL_FACTOR_MAX, highest) : 0);
+            int factor = Math.max(factor(topic), InternalTopics.isInternal(topic.name()) ? internal : 0);
             long below = topic.partitions().stream()
                     .filter(partition -> target(partition) < factor)
                     .count();

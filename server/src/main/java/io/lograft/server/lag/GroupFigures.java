@@ -33,9 +33,17 @@ public record GroupFigures(int groups, Map<String, Integer> members, List<Lag> l
      * @param ms age of the oldest of them; of a topic the greatest
      * @param unknownPartitions how many partitions may have more lag than {@code records} includes
      * @param deleted offsets that were deleted before the group committed them
+     * @param hasMember whether a member of the group is assigned to it
      */
     public record Lag(
-            String group, String topic, int partition, long records, long ms, int unknownPartitions, long deleted) {
+            String group,
+            String topic,
+            int partition,
+            long records,
+            long ms,
+            int unknownPartitions,
+            long deleted,
+            boolean hasMember) {
         Lag plus(Lag other) {
             return new Lag(
                     group,
@@ -44,7 +52,8 @@ public record GroupFigures(int groups, Map<String, Integer> members, List<Lag> l
                     records + other.records,
                     Math.max(ms, other.ms),
                     unknownPartitions + other.unknownPartitions,
-                    deleted + other.deleted);
+                    deleted + other.deleted,
+                    hasMember || other.hasMember);
         }
     }
 }

@@ -210,7 +210,7 @@ public final class GroupLag {
         EndHistory history = histories.get(id);
         long start = logStarts.getOrDefault(id, 0L);
         if (history == null || (position < 0 && history.end() > start)) {
-            return new GroupFigures.Lag(group, topic, partition, 0, 0, 1, 0);
+            return new GroupFigures.Lag(group, topic, partition, 0, 0, 1, 0, hasMember);
         }
         long next = Math.max(position, start);
         long deleted = position < 0 ? 0 : next - position;
@@ -221,8 +221,9 @@ public final class GroupLag {
                 Math.max(0, history.end() - next),
                 history.ageMs(next, nowMs),
                 answered.contains(id) ? 0 : 1,
-                // A member that has read everything may stay behind a transaction's marker.
-                deleted == 1 && hasMember ? 0 : deleted);
+                // A consumer that has read everything may stay behind a transaction's marker.
+                deleted == 1 ? 0 : deleted,
+                hasMember);
     }
 
     private List<GroupFigures.Queue> figures(GroupDescription queue, long nowMs) {

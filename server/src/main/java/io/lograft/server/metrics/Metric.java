@@ -498,7 +498,7 @@ public enum Metric {
             MetricSection.TIERED_STORAGE,
             GAUGE,
             "lograft_remote_lost_objects",
-            "Objects that the store has lost or damaged, and that are not uploaded again; at most 100 for each partition."),
+            "Objects that the store has lost or damaged, and that are not uploaded again; at most 200 for each partition."),
     REMOTE_REPAIRED(
             MetricSection.TIERED_STORAGE,
             COUNTER,

@@ -46,6 +46,9 @@ final class NodeProblemsTest {
     @Test
     void discardedRecordsStayAProblemForAnHourAlthoughNobodyAsks() {
         problems.watch(new GroupProblems(1, () -> groups, clock));
+        groups =
+                new GroupFigures(1, Map.of(), List.of(), 0, List.of(new GroupFigures.Queue("q", "t", List.of(), 0, 1)));
+        scheduler.runFor(20_000);
         groups = queueWith(7);
         scheduler.runFor(20_000);
         assertEquals(List.of(), kinds(), "an earlier coordinator has counted them");
@@ -57,11 +60,11 @@ final class NodeProblemsTest {
     }
 
     @Test
-    void aGroupThatRetentionHasOvertakenIsAProblemOnlyWhileItHasMembers() {
+    void aGroupThatRetentionHasOvertakenIsAProblemOnlyWhereItHasAMember() {
         problems.add(new GroupProblems(1, () -> groups, clock));
         for (int members = 0; members <= 1; members++) {
             groups = new GroupFigures(
-                    1, Map.of("g", members), List.of(new GroupFigures.Lag("g", "t", -1, 0, 0, 0, 9)), 0);
+                    1, Map.of("g", 1), List.of(new GroupFigures.Lag("g", "t", -1, 0, 0, 0, 9, members > 0)), 0);
             assertEquals(List.of("unread-records-deleted " + (members == 0 ? "HINT" : "DEGRADED")), kinds());
         }
     }

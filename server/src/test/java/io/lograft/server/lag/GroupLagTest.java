@@ -54,7 +54,7 @@ class GroupLagTest {
         look();
         look();
         assertEquals(
-                new GroupFigures.Lag("readers", "flights", 0, 0, 0, 0, 90),
+                new GroupFigures.Lag("readers", "flights", 0, 0, 0, 0, 90, false),
                 figures.lags().get(0));
         assertEquals(100, figures.lags().get(1).records());
     }
@@ -65,7 +65,7 @@ class GroupLagTest {
         commit(100, 1_000);
         start(false, 100);
         look();
-        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 0, 0)), figures.lags());
+        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 0, 0, false)), figures.lags());
         assertEquals(Map.of("readers", 1), figures.members());
         ends[0] = 150;
         ends[1] = 1_007;
@@ -143,7 +143,7 @@ class GroupLagTest {
         starts[0] = ends[0];
         start(false, 100);
         look();
-        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 1, 0)), figures.lags());
+        assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 1, 0, true)), figures.lags());
     }
 
     private void start(boolean ofPartitions, int lagsMax) {

@@ -298,6 +298,7 @@ final class FaultAlertsIT {
                 for options in "$CLUSTER"/node-*/node.properties; do echo remote.upload.interval.ms=2000 >>"$options"; done
                 lg up
                 lg topic create orders --partitions 3
+                for partition in 0 1 2; do seq 10 | lg produce orders --partition $partition; done
                 mkdir "$WORK/source"
                 source_lg up --nodes 1 --base-port $SOURCE_PORT
                 source_lg topic create parcels --partitions 1

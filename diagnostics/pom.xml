@@ -10,7 +10,7 @@
 
   <artifactId>lograft-diagnostics</artifactId>
   <name>Lograft :: diagnostics</name>
-  <description>The health checks, lag checks and offset reset plans that the web console and the command line share.</description>
+  <description>The health checks, lag checks, offset reset plans and redrive that the web console and the command line share.</description>
 
   <dependencies>
     <dependency>

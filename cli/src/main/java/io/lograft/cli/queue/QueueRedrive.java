@@ -1,18 +1,18 @@
 package io.lograft.cli.queue;
 
-import io.lograft.base.TopicPartition;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.completion.GroupNames;
+import io.lograft.cli.consume.GapNotices;
 import io.lograft.client.Admin;
-import io.lograft.client.ConfigSetting;
-import io.lograft.client.ConfigTarget;
+import io.lograft.client.ConsumerConfig;
 import io.lograft.client.QueueDescription;
-import io.lograft.metadata.image.QueueSettings;
+import io.lograft.diagnostics.redrive.Redrive;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,27 +74,25 @@ public final class QueueRedrive implements Callable<Integer> {
             Admin admin = connection.admin();
             QueueDescription queue = connection.aboutGroup(
                     name, () -> admin.queues().describe(name).join());
-            String topic = admin.describeConfig(ConfigTarget.group(name)).join().stream()
-                    .filter(setting -> setting.name().equals(QueueSettings.DEAD_LETTER_TOPIC)
-                            && !setting.value().isEmpty())
-                    .map(ConfigSetting::value)
-                    .findFirst()
+            String topic = Redrive.deadLetterTopic(admin, name)
                     .orElseThrow(
                             () -> new CommandFailure(
                                     ExitCode.FAILED,
                                     "queue " + name
                                             + " has no dead-letter topic; set one with `lograft queue config --dead-letter-topic`"));
-            if (!allowCompacted) {
-                for (String source : queue.group().offsets().keySet().stream()
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList()) {
-                    requireUncompacted(admin, source);
-                }
+            Optional<String> risk = allowCompacted ? Optional.empty() : Redrive.compactionRisk(admin, queue);
+            if (risk.isPresent()) {
+                throw new CommandFailure(ExitCode.FAILED, risk.get());
             }
-            try (Redrive redrive =
-                    new Redrive(connection.client(), queue, dryRun.isSet(), allowUnverified, terminal::say)) {
-                redrive.run(topic, maxMessages, skipMissing);
+            try (Redrive redrive = new Redrive(
+                    connection.client(),
+                    ConsumerConfig.defaults(),
+                    queue,
+                    dryRun.isSet(),
+                    allowUnverified,
+                    terminal::say,
+                    new GapNotices(terminal::say))) {
+                redrive.run(topic, maxMessages, skipMissing, () -> true);
                 String what = redrive.returned() + " dead letters from topic " + topic;
                 terminal.say(dryRun.told("returned " + what, "return " + what));
                 if (redrive.skipped() > 0 && !skipMissing) {
@@ -105,16 +103,5 @@ public final class QueueRedrive implements Callable<Integer> {
             }
         }
         return ExitCode.DONE;
-    }
-
-    private static void requireUncompacted(Admin admin, String topic) throws CommandFailure {
-        if (admin.describeConfig(ConfigTarget.topic(topic)).join().stream()
-                .anyMatch(setting -> setting.name().equals("cleanup.policy")
-                        && setting.value().contains("compact"))) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "topic " + topic
-                            + " is compacted, so a returned letter would replace any newer value of its key; add --allow-compacted to accept that");
-        }
     }
 }

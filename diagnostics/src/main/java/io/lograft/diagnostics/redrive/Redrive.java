@@ -1,14 +1,16 @@
-package io.lograft.cli.queue;
+package io.lograft.diagnostics.redrive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
-import io.lograft.cli.common.Connection;
-import io.lograft.cli.consume.GapNotices;
+import io.lograft.client.Admin;
+import io.lograft.client.ConfigSetting;
+import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
+import io.lograft.client.ConsumerInterceptor;
 import io.lograft.client.ConsumerRecord;
 import io.lograft.client.LograftClient;
 import io.lograft.client.OffsetAndMetadata;
@@ -28,13 +30,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a queue's dead letters back to their partitions. A letter counts as done only when its copy is acknowledged. Copies are sent one at
  * a time, because a committed offset cannot say that letters after a refused one are done.
  */
-final class Redrive implements AutoCloseable {
+@NullMarked
+public final class Redrive implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int EMPTY_POLLS_MAX = 150;
     private static final Set<ErrorCode> CONTENT_REFUSALS = Set.of(ErrorCode.BATCH_TOO_LARGE, ErrorCode.INVALID_BATCH);
@@ -52,13 +56,19 @@ final class Redrive implements AutoCloseable {
     private long returned;
     private long skipped;
 
-    Redrive(
+    /**
+     * @param reading has the memory limits of its three consumers
+     * @param gaps learns of dead letters that were deleted before they were read
+     */
+    public Redrive(
             LograftClient client,
+            ConsumerConfig reading,
             QueueDescription queue,
             boolean dryRun,
             boolean allowsUnverified,
-            java.util.function.Consumer<String> warnings) {
-        ConsumerConfig config = ConsumerConfig.defaults().with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
+            java.util.function.Consumer<String> warnings,
+            ConsumerInterceptor gaps) {
+        ConsumerConfig config = reading.with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
         this.queue = queue.group().group();
         this.sources = queue.group().offsets().keySet();
         this.dryRun = dryRun;
@@ -67,7 +77,7 @@ final class Redrive implements AutoCloseable {
         this.letters = client.consumer(
                 config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
                         .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false)
-                        .withInterceptor(new GapNotices(warnings)));
+                        .withInterceptor(gaps));
         this.originals = client.consumer(config.with(ConsumerConfig.ISOLATION_LEVEL, "read_uncommitted"));
         this.committed = client.consumer(config);
         ProducerConfig sending = ProducerConfig.defaults()
@@ -78,8 +88,38 @@ final class Redrive implements AutoCloseable {
         this.compressing = client.producer(sending.with(ProducerConfig.COMPRESSION_TYPE, "gzip"));
     }
 
-    /** Stops at the present end of the topic, so records that die again stay there. */
-    void run(String topic, long recordsMax, boolean passesSkipped) {
+    public static Optional<String> deadLetterTopic(Admin admin, String queue) {
+        return setting(admin, ConfigTarget.group(queue), "errors.deadletterqueue.topic.name")
+                .filter(topic -> !topic.isEmpty());
+    }
+
+    /** Why the queue's dead letters should not be returned, if one of its topics is compacted. */
+    public static Optional<String> compactionRisk(Admin admin, QueueDescription queue) {
+        return queue.group().offsets().keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .filter(topic -> setting(admin, ConfigTarget.topic(topic), "cleanup.policy")
+                        .filter(policy -> policy.contains("compact"))
+                        .isPresent())
+                .findFirst()
+                .map(
+                        topic -> "topic " + topic
+                                + " is compacted, so a returned letter would replace any newer value of its key; add --allow-compacted to accept that");
+    }
+
+    private static Optional<String> setting(Admin admin, ConfigTarget target, String name) {
+        return admin.describeConfig(target).join().stream()
+                .filter(setting -> setting.name().equals(name))
+                .map(ConfigSetting::value)
+                .findFirst();
+    }
+
+    /**
+     * Stops at the present end of the topic, so records that die again stay there.
+     *
+     * @param hasTime ends the run early when it is false
+     */
+    public void run(String topic, long recordsMax, boolean passesSkipped, BooleanSupplier hasTime) {
         List<TopicPartition> partitions = letters.partitionsOf(topic);
         letters.assign(partitions);
         Map<TopicPartition, Long> beyondEnd = new HashMap<>();
@@ -88,7 +128,8 @@ final class Redrive implements AutoCloseable {
         // After a truncation, only a poll corrects the position.
         beyondEnd.entrySet().removeIf(start -> start.getValue() <= ends.getOrDefault(start.getKey(), 0L));
         int emptyPolls = 0;
-        BooleanSupplier goesOn = () -> returned < recordsMax && (passesSkipped || skipped == 0);
+        BooleanSupplier goesOn =
+                () -> returned < recordsMax && (passesSkipped || skipped == 0) && hasTime.getAsBoolean();
         while (goesOn.getAsBoolean()
                 && partitions.stream()
                         .anyMatch(partition -> beyondEnd.containsKey(partition)
@@ -133,7 +174,8 @@ final class Redrive implements AutoCloseable {
         try {
             producer.send(record).join();
         } catch (CompletionException failure) {
-            if (!Connection.isRefusal(failure, ErrorCode.BATCH_TOO_LARGE)) {
+            if (!(failure.getCause() instanceof LograftException refusal)
+                    || refusal.code() != ErrorCode.BATCH_TOO_LARGE) {
                 throw failure;
             }
             // The original may have fitted only because it was compressed.
@@ -145,7 +187,7 @@ final class Redrive implements AutoCloseable {
         if (emptyPolls > EMPTY_POLLS_MAX) {
             throw new LograftException(
                     ErrorCode.TIMED_OUT,
-                    "topic " + topic + " could not be read for 30 s; check its leaders, then run the command again");
+                    "topic " + topic + " could not be read for 30 s; check its leaders, then redrive again");
         }
         return emptyPolls;
     }
@@ -227,7 +269,7 @@ final class Redrive implements AutoCloseable {
             throw new LograftException(
                     ErrorCode.NOT_READY,
                     "an open transaction holds back offset " + offset + " of " + source
-                            + "; run the command again once it has ended");
+                            + "; redrive again once it has ended");
         }
         return original(committed, source, offset) != null;
     }
@@ -259,11 +301,11 @@ final class Redrive implements AutoCloseable {
                 .orElse("");
     }
 
-    long returned() {
+    public long returned() {
         return returned;
     }
 
-    long skipped() {
+    public long skipped() {
         return skipped;
     }
 

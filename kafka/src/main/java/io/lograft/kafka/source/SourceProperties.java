@@ -65,6 +65,8 @@ public final class SourceProperties {
         this.keytabFile = keytabFile;
         given.keySet().stream()
                 .filter(key -> !ALLOWED.contains(key))
+                .filter(key ->
+                        !(key.matches("ssl\\.(trust|key)store\\.type") && "PEM".equalsIgnoreCase(given.get(key))))
                 .findFirst()
                 .ifPresent(key -> {
                     throw invalid(

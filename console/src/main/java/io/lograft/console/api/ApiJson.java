@@ -3,6 +3,7 @@ package io.lograft.console.api;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -38,6 +39,15 @@ public final class ApiJson {
     /** For nesting a message in a record. */
     static JsonElement tree(Message message) {
         return JsonParser.parseString(of(message));
+    }
+
+    static <T> T parse(String json, Class<T> type, String example) {
+        try {
+            return GSON.fromJson(
+                    JsonParser.parseString(json.isBlank() ? "{}" : json).getAsJsonObject(), type);
+        } catch (JsonParseException | IllegalStateException malformed) {
+            throw Query.invalid("the body is " + Values.shown(json) + "; send JSON such as " + example);
+        }
     }
 
     static <B extends Message.Builder> B parse(String json, B builder) {

@@ -41,22 +41,24 @@ public final class ConsoleApi {
     private final EventLoop loop;
     private final Rng rng;
     private final Executor worker;
+    private final Redrives redrives;
     private final Supplier<Optional<SchemaSource>> otherRegistry;
     private int diagnoses;
     private int searches;
 
     /**
      * @param requests an empty request of each unary gRPC method, by its full name
-     * @param worker runs work that blocks
+     * @param threads makes an executor of one thread with the given name, for work that blocks
      * @param otherRegistry empty for the cluster's own
      */
     public ConsoleApi(
             Map<String, Message> requests,
             EventLoop loop,
             Rng rng,
-            Executor worker,
+            Function<String, Executor> threads,
             Supplier<Optional<SchemaSource>> otherRegistry) {
-        this.worker = worker;
+        this.worker = threads.apply("console-decode");
+        this.redrives = new Redrives(threads.apply("console-redrive"), loop);
         this.otherRegistry = otherRegistry;
         this.requests = requests;
         this.loop = loop;
@@ -84,6 +86,7 @@ public final class ConsoleApi {
             case "GET group/diagnosis" -> with(access, admin -> diagnose(admin, query));
             case "GET group/reset" -> with(access, admin -> GroupViews.previewReset(admin, query));
             case "POST group/offsets" -> with(access, admin -> GroupViews.setOffsets(admin, body));
+            case "POST queue/redrive" -> withClient(access, client -> redrives.run(client, query));
             case "POST records/decode" ->
                 with(
                         access,
@@ -96,8 +99,8 @@ public final class ConsoleApi {
     }
 
     /** Completes when the search has started; until then nothing is sent. */
-    public CompletableFuture<Void> search(Access access, Query query, Lines out) {
-        SearchPlan plan = SearchPlan.of(query);
+    public CompletableFuture<Void> search(Access access, Query query, String body, Lines out) {
+        SearchPlan plan = SearchPlan.of(query, body);
         if (searches >= SEARCHES_MAX) {
             throw new LograftException(
                     ErrorCode.THROTTLED,
@@ -105,8 +108,21 @@ public final class ConsoleApi {
         }
         searches++;
         out.onClosed(() -> searches--);
-        return with(access, plan::resolve)
-                .thenAccept(ranges -> new RecordSearch(plan, ranges, out, loop).start(access.net()));
+        return with(access, plan::resolve).thenAccept(ranges -> {
+            ranges.warnings().forEach(out::warn);
+            if (plan.isTail()) {
+                new RecordTail(plan, out, loop).start(access.net(), ranges);
+            } else {
+                new RecordSearch(
+                                plan,
+                                ranges,
+                                out,
+                                loop,
+                                access.net(),
+                                silent -> with(access, admin -> Silence.explain(admin, plan.topic(), silent)))
+                        .start();
+            }
+        });
     }
 
     private CompletableFuture<Diagnosis> diagnose(Admin admin, Query query) {
@@ -170,12 +186,16 @@ public final class ConsoleApi {
         return reply;
     }
 
-    /** Each request gets a client of its own, so that nothing is shared between users. */
     private <T> CompletableFuture<T> with(Access access, Function<Admin, CompletableFuture<T>> view) {
+        return withClient(access, client -> view.apply(client.admin().within(LIMIT)));
+    }
+
+    /** Each request gets a client of its own, so that nothing is shared between users. */
+    private <T> CompletableFuture<T> withClient(Access access, Function<LograftClient, CompletableFuture<T>> work) {
         LograftClient client =
                 LograftClient.over(access.net(), loop, rng, List.of(access.bootstrap()), WaitListener.NONE);
-        return CompletableFuture.completedFuture(client.admin().within(LIMIT))
-                .thenCompose(view)
+        return CompletableFuture.completedFuture(client)
+                .thenCompose(work)
                 .whenCompleteAsync((done, failure) -> client.close(), loop);
     }
 }

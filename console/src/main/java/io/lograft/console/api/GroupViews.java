@@ -16,6 +16,7 @@ import io.lograft.diagnostics.reset.ResetTarget;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.QueuePartition;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,32 +33,38 @@ final class GroupViews {
 
     record Page(int total, int pageSize, List<Row> groups) {}
 
-    /** {@code lag} is null if it could not be found. */
+    /** {@code lag} is null unless that of every partition is known; {@code lagAtLeast} adds up those that are. */
     record Row(
             String name,
             String state,
             String type,
             int members,
-            @Nullable Long lag) {}
+            @Nullable Long lag,
+            long lagAtLeast) {}
 
     record Group(
             String name,
             String state,
             String type,
             String assignor,
-            long lag,
+            @Nullable Long lag,
+            long lagAtLeast,
             List<Member> members,
             List<Position> partitions,
             @Nullable List<QueueRow> queue) {}
 
+    /** Only the partition's leader knows the counts that may be null. */
     record QueueRow(
             String topic,
             int partition,
             long startOffset,
             @Nullable Long waiting,
-            int inFlight,
-            int delayed,
-            long dead) {}
+            @Nullable Integer inFlight,
+            @Nullable Integer delayed,
+            long dead,
+            int deadPending,
+            long deadLettered,
+            long discarded) {}
 
     record Member(String id, String clientId, String host, int partitions) {}
 
@@ -101,7 +108,8 @@ final class GroupViews {
                         ClusterViews.word(group.state()),
                         ClusterViews.word(group.type()),
                         group.members(),
-                        failure == null ? described.lag() : null));
+                        failure == null ? described.lag() : null,
+                        failure == null ? described.lagAtLeast() : 0));
     }
 
     static CompletableFuture<Group> describe(Admin admin, String name) {
@@ -114,24 +122,42 @@ final class GroupViews {
     }
 
     private static QueueRow queueRow(QueuePartition each) {
+        boolean known = each.getWaiting() >= 0;
         return new QueueRow(
                 each.getTopic(),
                 each.getPartition(),
                 each.getStartOffset(),
-                each.getWaiting() < 0 ? null : each.getWaiting(),
-                each.getInFlight(),
-                each.getDelayed(),
-                QueueDescription.dead(each));
+                known ? each.getWaiting() : null,
+                known ? each.getInFlight() : null,
+                known ? each.getDelayed() : null,
+                QueueDescription.dead(each),
+                each.getDeadPending(),
+                each.getDeadLettered(),
+                each.getDiscarded());
     }
 
     private static Group group(
             GroupDescription group, List<GroupPartition> positions, @Nullable QueueDescription queue) {
+        List<Position> partitions = positions.stream().map(GroupViews::position).toList();
+        List<QueueRow> rows = queue == null
+                ? null
+                : queue.partitions().stream().map(GroupViews::queueRow).toList();
+        List<@Nullable Long> lags = new ArrayList<>();
+        if (rows == null) {
+            partitions.forEach(each -> lags.add(each.lag()));
+        } else {
+            rows.forEach(each -> lags.add(each.waiting()));
+        }
+        long atLeast = lags.stream().mapToLong(lag -> lag == null ? 0 : lag).sum();
+        // Members without partitions do not show what the group is meant to read.
+        boolean known = lags.isEmpty() ? group.members().isEmpty() : !lags.contains(null);
         return new Group(
                 group.group(),
                 ClusterViews.word(group.state()),
                 ClusterViews.word(group.type()),
                 group.assignor(),
-                queue == null ? lag(positions) : queue.waiting(),
+                known ? atLeast : null,
+                atLeast,
                 group.members().stream()
                         .map(member -> new Member(
                                 member.memberId(),
@@ -139,10 +165,8 @@ final class GroupViews {
                                 member.host(),
                                 member.assigned().size()))
                         .toList(),
-                positions.stream().map(GroupViews::position).toList(),
-                queue == null
-                        ? null
-                        : queue.partitions().stream().map(GroupViews::queueRow).toList());
+                partitions,
+                rows);
     }
 
     private static Position position(GroupPartition position) {
@@ -152,7 +176,7 @@ final class GroupViews {
                 position.partition().partition(),
                 position.committed(),
                 position.logEnd(),
-                position.lag().isPresent() ? position.lag().getAsLong() : null,
+                lag(position),
                 member == null ? null : member.memberId());
     }
 
@@ -197,9 +221,11 @@ final class GroupViews {
         return admin.describeGroup(group).thenCompose(new GroupPositions(admin)::of);
     }
 
-    private static long lag(List<GroupPartition> positions) {
-        return positions.stream()
-                .mapToLong(position -> position.lag().orElse(0))
-                .sum();
+    private static @Nullable Long lag(GroupPartition position) {
+        if (position.lag().isPresent()) {
+            return position.lag().getAsLong();
+        }
+        boolean isEmpty = Long.valueOf(position.logStart()).equals(position.logEnd());
+        return isEmpty ? 0L : null;
     }
 }

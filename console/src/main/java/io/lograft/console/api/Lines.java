@@ -1,11 +1,17 @@
 package io.lograft.console.api;
 
+import java.util.Map;
+
 /** A response that is streamed as one JSON object per line. */
 public interface Lines {
     /** False while the client has not taken what was sent. */
     boolean isReady();
 
     void send(String line);
+
+    default void warn(String text) {
+        send(ApiJson.of(Map.of("warning", text)));
+    }
 
     void end();
 

@@ -4,14 +4,15 @@ import com.google.gson.JsonElement;
 import com.google.protobuf.ByteString;
 import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.ReceivedRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** The newest or oldest records that contain a filter's text, bounded in number and in bytes. Long records are truncated. */
+/** The newest or oldest of the records that it is offered, bounded in number and in bytes. Long records are truncated. */
 final class Matches {
     static final int BYTES_MAX = 2 << 20;
     static final int VALUE_BYTES_MAX = 32 << 10;
@@ -19,74 +20,53 @@ final class Matches {
     private static final int FIELD_BYTES_MAX = 1 << 10;
     private static final int HEADERS_MAX = 32;
 
-    /** {@code bytes} is the size before truncation. */
-    private record Match(int partition, ReceivedRecord record, int bytes) {}
+    /** {@code bytes} is the size before truncation, and a lower {@code rank} is older. */
+    record Match(int partition, ReceivedRecord record, int bytes, long rank) {}
 
     record Line(int partition, JsonElement record, int bytes, boolean truncated) {}
 
-    /** The filter's UTF-8 bytes, one per character, so that binary records need no decoding. */
-    private final String filter;
-
+    private final Consumer<Match> onDropped;
     private final int limit;
     /** The first to be dropped is at the head. */
     private final PriorityQueue<Match> kept;
 
     private long keptBytes;
-    private long dropped;
 
-    Matches(String filter, int limit, boolean keepsNewest, boolean byOffset) {
-        this.filter = ByteString.copyFromUtf8(filter).toString(StandardCharsets.ISO_8859_1);
+    Matches(int limit, boolean keepsNewest, Consumer<Match> onDropped) {
         this.limit = limit;
-        Comparator<Match> age = Comparator.<Match>comparingLong(
-                        match -> byOffset ? 0 : match.record().getTimestampMs())
+        this.onDropped = onDropped;
+        Comparator<Match> age = Comparator.comparingLong(Match::rank)
                 .thenComparingLong(match -> match.record().getOffset())
                 .thenComparingInt(Match::partition);
         this.kept = new PriorityQueue<>(keepsNewest ? age : age.reversed());
     }
 
-    void offer(int partition, ReceivedRecord record) {
-        if (!matches(record)) {
-            return;
-        }
-        Match match = new Match(partition, truncated(record), record.getSerializedSize());
+    void offer(int partition, ReceivedRecord record, long rank) {
+        Match match = new Match(partition, truncated(record), record.getSerializedSize(), rank);
         kept.add(match);
         keptBytes += match.record().getSerializedSize();
         while (kept.size() > limit || keptBytes > BYTES_MAX) {
-            keptBytes -= kept.remove().record().getSerializedSize();
-            dropped++;
+            Match dropped = kept.remove();
+            keptBytes -= dropped.record().getSerializedSize();
+            onDropped.accept(dropped);
         }
     }
 
-    /** Matching records for which there was no room. */
-    long dropped() {
-        return dropped;
-    }
-
-    /** Removes the records, and returns their JSON with the most wanted first. */
-    List<String> drain() {
+    /** Removes the records, and returns the JSON of the chosen ones with the most wanted first. */
+    List<String> drain(Predicate<Match> chosen) {
         List<String> lines = new ArrayList<>();
         for (Match match = kept.poll(); match != null; match = kept.poll()) {
-            lines.add(ApiJson.of(new Line(
-                    match.partition(),
-                    ApiJson.tree(match.record()),
-                    match.bytes(),
-                    match.bytes() > match.record().getSerializedSize())));
+            if (chosen.test(match)) {
+                lines.add(ApiJson.of(new Line(
+                        match.partition(),
+                        ApiJson.tree(match.record()),
+                        match.bytes(),
+                        match.bytes() > match.record().getSerializedSize())));
+            }
         }
         keptBytes = 0;
         Collections.reverse(lines);
         return lines;
-    }
-
-    private boolean matches(ReceivedRecord record) {
-        return filter.isEmpty()
-                || contains(record.getValue())
-                || contains(record.getKey())
-                || record.getHeadersList().stream()
-                        .anyMatch(header -> contains(header.getNameBytes()) || contains(header.getValue()));
-    }
-
-    private boolean contains(ByteString bytes) {
-        return bytes.toString(StandardCharsets.ISO_8859_1).contains(filter);
     }
 
     private static ReceivedRecord truncated(ReceivedRecord record) {

@@ -40,6 +40,10 @@ public record Query(Map<String, List<String>> values) {
         return value;
     }
 
+    boolean flag(String name) {
+        return choice(name, "false", "true").equals("true");
+    }
+
     long number(String name, long min, long max, long absent) {
         return optional(name).isEmpty() ? absent : number(name, min, max);
     }

@@ -8,8 +8,9 @@ import io.lograft.client.Admin;
 import io.lograft.client.OffsetAndTimestamp;
 import io.lograft.diagnostics.lag.LogRanges;
 import io.lograft.proto.v1.PartitionStart;
-import io.lograft.proto.v1.Position;
+import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeStart;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,26 +21,55 @@ import java.util.stream.Collectors;
  *
  * @param partition -1 for all
  * @param at the offset or time to start from
+ * @param cursor where an earlier page ended
  */
-record SearchPlan(String topic, int partition, String from, long at, String filter, int limit, boolean readCommitted) {
-    /** Shared evenly by the partitions. */
-    static final int SCANNED_MAX = 100_000;
-
+record SearchPlan(
+        String topic,
+        int partition,
+        String from,
+        long at,
+        TextFilter filter,
+        int limit,
+        boolean readCommitted,
+        Cursor cursor) {
     private static final int FILTER_LENGTH_MAX = 200;
     private static final int LIMIT_MAX = 500;
+    private static final int NAMED_MAX = 10;
+
+    /** The offsets from {@code first} to before {@code end}. */
+    record Range(int partition, long first, long end) {}
 
     /**
-     * The subscription.
+     * What there is to read.
      *
-     * @param partial whether it leaves out some of the requested records
-     * @param offline how many partitions have no leader
+     * @param partitions how many the topic has
+     * @param offline the requested partitions without a leader
      * @param heldBack how many offsets it leaves out because of open transactions
      */
-    record Ranges(SubscribeStart start, boolean partial, int offline, long heldBack) {}
+    record Ranges(int partitions, List<Range> readable, List<Integer> offline, long heldBack) {
+        List<String> warnings() {
+            List<String> warnings = new ArrayList<>();
+            if (!offline.isEmpty()) {
+                warnings.add(unread(offline, "there is no leader; see the cluster's health"));
+            }
+            if (heldBack > 0) {
+                warnings.add("offsets that an open transaction holds back: " + heldBack
+                        + "; include uncommitted records to see them");
+            }
+            return warnings;
+        }
+    }
 
-    static SearchPlan of(Query query) {
+    static String unread(List<Integer> partitions, String why) {
+        return (partitions.size() == 1 ? "partition " : "partitions ")
+                + partitions.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", "))
+                + (partitions.size() > NAMED_MAX ? " and " + (partitions.size() - NAMED_MAX) + " more" : "")
+                + " could not be read: " + why;
+    }
+
+    static SearchPlan of(Query query, String body) {
         String from = query.only("topic", "partition", "from", "at", "filter", "limit", "isolation")
-                .choice("from", "newest", "earliest", "offset", "time", "tail");
+                .choice("from", "newest", "earliest", "offset", "time", "new", "tail");
         String filter = query.optional("filter");
         if (filter.length() > FILTER_LENGTH_MAX) {
             throw Query.invalid("filter has " + filter.length() + " characters; give at most " + FILTER_LENGTH_MAX);
@@ -49,17 +79,32 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
                 (int) query.number("partition", 0, Integer.MAX_VALUE, -1),
                 from,
                 from.equals("offset") || from.equals("time") ? query.number("at", 0, Long.MAX_VALUE) : 0,
-                filter,
+                new TextFilter(filter),
                 (int) query.number("limit", 1, LIMIT_MAX, 50),
-                query.choice("isolation", "read_committed", "read_uncommitted").equals("read_committed"));
+                query.choice("isolation", "read_committed", "read_uncommitted").equals("read_committed"),
+                Cursor.parse(body));
     }
 
     boolean isTail() {
         return from.equals("tail");
     }
 
+    /** Whether it wants the records that were written since its cursor. */
+    boolean follows() {
+        return isTail() || from.equals("new");
+    }
+
     boolean keepsNewest() {
-        return isTail() || from.equals("newest");
+        return follows() || from.equals("newest");
+    }
+
+    SubscribeRequest subscription(List<PartitionStart> partitions) {
+        return SubscribeRequest.newBuilder()
+                .setStart(SubscribeStart.newBuilder()
+                        .setTopic(topic)
+                        .setReadUncommitted(!readCommitted)
+                        .addAllPartitions(partitions))
+                .build();
     }
 
     CompletableFuture<Ranges> resolve(Admin admin) {
@@ -75,8 +120,7 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
                     .thenCompose(all -> (readCommitted ? all.committed(admin) : CompletableFuture.completedFuture(all))
                             .thenCombine(
                                     times(admin, all),
-                                    (logs, times) -> ranges(
-                                            logs, times, partition < 0 ? count : 1, all.total() - logs.total())));
+                                    (logs, times) -> ranges(logs, times, count, all.total() - logs.total())));
         });
     }
 
@@ -88,32 +132,31 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
 
     private Ranges ranges(
             LogRanges logs, Map<TopicPartition, OffsetAndTimestamp> times, int partitions, long heldBack) {
-        long share = Math.max(1, SCANNED_MAX / partitions);
-        // Transaction markers take offsets too.
-        long window = filter.isEmpty() ? Math.min(share, 2L * limit) : share;
-        SubscribeStart.Builder start =
-                SubscribeStart.newBuilder().setTopic(topic).setReadUncommitted(!readCommitted);
-        boolean partial = false;
-        for (Map.Entry<TopicPartition, Long> log : logs.ends().entrySet()) {
-            long end = log.getValue();
-            OffsetAndTimestamp timed = times.get(log.getKey());
-            long wanted = from.equals("time") ? (timed == null ? end : timed.offset()) : at;
-            long first = Math.min(end, Math.max(wanted, logs.starts().getOrDefault(log.getKey(), 0L)));
-            long count = Math.min(window, end - first);
-            long begin = keepsNewest() ? end - count : first;
-            PartitionStart.Builder range =
-                    PartitionStart.newBuilder().setPartition(log.getKey().partition());
-            if (isTail()) {
-                start.addPartitions(range.setStart(offset(end)));
-            } else if (count > 0) {
-                start.addPartitions(range.setStart(offset(begin)).setStop(offset(begin + count)));
-                partial |= count < end - first;
+        List<Range> readable = new ArrayList<>();
+        List<Integer> offline = new ArrayList<>();
+        for (int index = Math.max(0, partition); index < (partition < 0 ? partitions : partition + 1); index++) {
+            TopicPartition id = new TopicPartition(topic, index);
+            Long end = logs.ends().get(id);
+            if (end == null) {
+                offline.add(index);
+            } else {
+                OffsetAndTimestamp timed = times.get(id);
+                long wanted = from.equals("time") ? (timed == null ? end : timed.offset()) : at;
+                readable.add(range(index, Math.min(end, logs.starts().getOrDefault(id, 0L)), end, wanted));
             }
         }
-        return new Ranges(start.build(), partial, partitions - logs.ends().size(), isTail() ? 0 : heldBack);
+        return new Ranges(partitions, readable, offline, follows() ? 0 : heldBack);
     }
 
-    private static Position offset(long offset) {
-        return Position.newBuilder().setOffset(offset).build();
+    private Range range(int index, long start, long end, long wanted) {
+        if (from.equals("newest")) {
+            return new Range(index, start, within(cursor.offset(index).orElse(end), start, end));
+        }
+        long unnamed = follows() && !cursor.predates(index) ? end : wanted;
+        return new Range(index, within(cursor.offset(index).orElse(unnamed), start, end), end);
+    }
+
+    private static long within(long offset, long start, long end) {
+        return Math.min(end, Math.max(start, offset));
     }
 }

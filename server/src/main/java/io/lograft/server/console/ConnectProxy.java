@@ -37,8 +37,9 @@ record ConnectProxy(ServiceProxy services, Service worker, String authorization)
                         new ServiceProxy.Answer(answer.status(), SecretMask.maskEmbedded(answer.body())));
             }
             quoted.addAll(ConnectSecrets.configs(document));
-            // A task's configuration does not name its plugin.
-            boolean needsStored = ConnectSecrets.hasTrace(document)
+            // A task's configuration does not name its plugin, and a patch is validated with the stored settings.
+            boolean needsStored = method.equals("PATCH")
+                    || ConnectSecrets.hasTrace(document)
                     || quoted.stream()
                             .anyMatch(config -> ConnectSecrets.plugin(config).isEmpty());
             return (needsStored

@@ -62,14 +62,14 @@ final class ConsoleRoutes implements WebApplication.Routes {
         this.security = parts.security();
         this.loop = parts.loop();
         this.gate = new Gate("console", ConsoleOptions.ENABLED, options.find(ConsoleOptions.ENABLED), parts);
-        this.api = new ConsoleApi(emptyRequests(), loop, new SystemRng(), worker(), this::otherRegistry);
+        this.api = new ConsoleApi(emptyRequests(), loop, new SystemRng(), ConsoleRoutes::worker, this::otherRegistry);
         this.services = new ServiceProxy(security.map(NodeSecurity::serviceTls), loop);
     }
 
     /** Its thread ends when it is idle. The limit on connections bounds its queue. */
-    private static Executor worker() {
+    private static Executor worker(String name) {
         return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
-            Thread thread = new Thread(task, "console-decode");
+            Thread thread = new Thread(task, name);
             thread.setDaemon(true);
             return thread;
         });
@@ -199,8 +199,8 @@ final class ConsoleRoutes implements WebApplication.Routes {
                     user.login().at(request.transport().address(), CLIENT_ID),
                     loop);
             Query query = new Query(new QueryStringDecoder(request.uri()).parameters());
-            return route.equals("GET records")
-                    ? api.search(access, query, reply)
+            return route.equals("GET records") || route.equals("POST records")
+                    ? api.search(access, query, request.body(), reply)
                     : api.respond(access, route, query, request.body()).thenAccept(reply::json);
         }
         return CompletableFuture.allOf();

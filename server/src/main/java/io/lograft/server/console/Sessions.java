@@ -22,6 +22,7 @@ final class Sessions {
     private static final int SESSIONS_MAX = 1_000;
     private static final int PER_USER_MAX = 50;
     private static final long LIFETIME_MS = TimeUnit.HOURS.toMillis(12);
+    private static final String EXPIRED = "its token has expired, or it is 12 hours old; log in again";
 
     /** {@code authorization} is the header that the user logged in with, for the services; empty if there was none. */
     record User(Login login, String authorization) {
@@ -35,6 +36,8 @@ final class Sessions {
     private final EventLoop loop;
     /** The oldest first. */
     private final Map<String, User> users = new LinkedHashMap<>();
+    /** Why the most recent sessions have ended, the oldest first. */
+    private final Map<String, String> endings = new LinkedHashMap<>();
 
     Sessions(Logins logins, EventLoop loop) {
         this.logins = logins;
@@ -54,7 +57,11 @@ final class Sessions {
         forgetEnded();
         User user = users.get(header);
         if (user == null) {
-            throw new LograftException(ErrorCode.UNAUTHENTICATED, "the session has ended; log in again");
+            throw new LograftException(
+                    ErrorCode.UNAUTHENTICATED,
+                    "the session has ended: "
+                            + endings.getOrDefault(
+                                    header, "it was logged out, or this node has restarted; log in again"));
         }
         return CompletableFuture.completedFuture(user);
     }
@@ -73,9 +80,9 @@ final class Sessions {
                 .map(Map.Entry::getKey)
                 .toList();
         if (own.size() >= PER_USER_MAX) {
-            users.remove(own.get(0));
+            end(own.get(0), "its user has opened " + PER_USER_MAX + " newer ones; log in again");
         } else if (users.size() >= SESSIONS_MAX) {
-            users.remove(users.keySet().iterator().next());
+            end(users.keySet().iterator().next(), "this node has " + SESSIONS_MAX + " newer ones; log in again");
         }
         String session = SCHEME + Secrets.text();
         long expiresAtMs = Math.min(login.expiresAtMs(), loop.clock().wallMs() + LIFETIME_MS);
@@ -89,6 +96,21 @@ final class Sessions {
 
     private void forgetEnded() {
         long wallMs = loop.clock().wallMs();
-        users.values().removeIf(user -> logins.ended(user.login(), wallMs) != null);
+        Map<String, String> ended = new LinkedHashMap<>();
+        users.forEach((session, user) -> {
+            var refusal = logins.ended(user.login(), wallMs);
+            if (refusal != null) {
+                ended.put(session, wallMs >= user.login().expiresAtMs() ? EXPIRED : refusal.message());
+            }
+        });
+        ended.forEach(this::end);
+    }
+
+    private void end(String session, String why) {
+        users.remove(session);
+        endings.put(session, why);
+        if (endings.size() > SESSIONS_MAX) {
+            endings.remove(endings.keySet().iterator().next());
+        }
     }
 }

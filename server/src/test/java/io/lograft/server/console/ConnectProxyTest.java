@@ -32,6 +32,8 @@ class ConnectProxyTest {
             STATUS,
             "/connectors/a/config",
             CONFIG,
+            "/connectors/a/config?refused",
+            "{'message':'hunter2 does not open orders'}",
             "/connectors/a/offsets",
             "{'offsets':[{'partition':{'url':'jdbc:x://db/orders?password=hunter2'},'offset':{'at':['x://u:4711@db']}}]}",
             "/connectors/a/tasks",
@@ -62,6 +64,8 @@ class ConnectProxyTest {
             String validate = "PUT /api/v1/connect/connector-plugins/Jdbc/config/validate";
             String type = "Content-Type: application/json";
             assertMasked(node.send(validate, json(CONFIG), type).body());
+            assertMasked(node.send("PATCH /api/v1/connect/connectors/a/config?refused", json("{'table':'x'}"), type)
+                    .body());
             assertEquals(
                     400,
                     node.send(validate, json(CONFIG).replace("4711", "********"), type)

@@ -154,6 +154,34 @@ class ConsoleApiTest {
     }
 
     @Test
+    void pagesContinueWithoutAGapOrARepetition() {
+        List<String> oldestFirst =
+                IntStream.range(0, 300).mapToObj(i -> "n" + i).toList();
+        List<String> newestFirst =
+                IntStream.range(0, 300).mapToObj(i -> "n" + (299 - i)).toList();
+        assertEquals(oldestFirst, allPages("&limit=70&from=earliest"));
+        assertEquals(newestFirst, allPages("&limit=70"));
+        assertEquals(
+                newestFirst.stream().filter(value -> value.startsWith("n7")).toList(), allPages("&limit=4&filter=N7"));
+        for (String malformed : List.of("{\"next\":\"1,x\"}", "{\"next\":[]}", "[", "null")) {
+            assertEquals(400, node.post(RECORDS, malformed).status(), malformed);
+        }
+    }
+
+    private List<String> allPages(String parameters) {
+        List<String> all = new ArrayList<>();
+        for (String body = "{}"; ; ) {
+            List<JsonObject> lines = node.post(RECORDS + parameters, body).lines();
+            all.addAll(values(lines));
+            JsonObject done = lines.get(lines.size() - 1).getAsJsonObject("done");
+            if (!done.get("more").getAsBoolean()) {
+                return all;
+            }
+            body = "{\"next\":" + done.get("next") + "}";
+        }
+    }
+
+    @Test
     void largeRecordsAreTruncatedAndTheirTotalIsBounded() {
         List<JsonObject> lines =
                 node.get("/api/v1/records?topic=large&limit=500").lines();
@@ -228,7 +256,11 @@ class ConsoleApiTest {
     }
 
     private List<String> values(String parameters) {
-        return node.get(RECORDS + parameters).lines().stream()
+        return values(node.get(RECORDS + parameters).lines());
+    }
+
+    private static List<String> values(List<JsonObject> lines) {
+        return lines.stream()
                 .filter(line -> line.has("record"))
                 .map(line -> Base64.getDecoder()
                         .decode(line.getAsJsonObject("record").get("value").getAsString()))

@@ -1,12 +1,13 @@
 // The frame around the screens: navigation, login and keyboard shortcuts.
 import { createApp, h, watch, watchEffect } from './lib/vue.js';
-import { logOut, needsLogin, request } from './common/api.js';
+import { hasSession, logOut, needsLogin, request } from './common/api.js';
 import { closeDialog, overlays } from './common/dialog.js';
 import { href, parameter, route } from './common/route.js';
-import { part, usePoll } from './common/state.js';
+import { part, session, usePoll } from './common/state.js';
 import { theme, toggleTheme } from './common/theme.js';
-import { button, empty, problem } from './common/ui.js';
+import { button, empty, loaded } from './common/ui.js';
 import { accessScreen } from './screens/access.js';
+import { connectorScreen } from './screens/connector.js';
 import { connectorsScreen } from './screens/connectors.js';
 import { groupScreen } from './screens/group.js';
 import { groupsScreen } from './screens/groups.js';
@@ -18,7 +19,6 @@ import { sqlScreen } from './screens/sql.js';
 import { topicScreen } from './screens/topic.js';
 import { topicsScreen } from './screens/topics.js';
 
-/** @import {Session} from './common/model.js' */
 /** @import {Setup} from './common/state.js' */
 
 const SECTIONS = ['Overview', 'Topics', 'Groups', 'Schemas', 'SQL', 'Connectors', 'Links', 'Access'];
@@ -34,6 +34,7 @@ const SCREENS = new Map([
   ['subject', ['Schemas', subjectScreen]],
   ['sql', ['SQL', sqlScreen]],
   ['connectors', ['Connectors', connectorsScreen]],
+  ['connector', ['Connectors', connectorScreen]],
   ['links', ['Links', linksScreen]],
   ['link', ['Links', linkScreen]],
   ['access', ['Access', accessScreen]],
@@ -47,8 +48,9 @@ const screenKey = () => `${route.value.screen}/${parameter('name')}`;
 const focusMain = () => document.querySelector('main')?.focus();
 
 function frame() {
-  const session = usePoll((signal) => /** @type {Promise<Session>} */ (request('session', { signal })), 10_000);
-  const content = () => (session.error && !session.data ? problem(session.error) : part(screenKey(), screen()[1]));
+  session.value = null;
+  const login = usePoll(async (signal) => (session.value = await request('session', { signal })), 10_000);
+  const content = () => (session.value ? part(screenKey(), screen()[1]) : loaded(login, () => null));
   return () => h('div', { class: 'frame' }, [
     button('Skip to content', focusMain, { class: 'skip' }),
     h('header', [
@@ -56,11 +58,11 @@ function frame() {
       h('nav', { 'aria-label': 'Main' }, SECTIONS.map((name) =>
         h('a', { href: href(name.toLowerCase()), 'aria-current': name === screen()[0] ? 'page' : undefined }, name))),
       h('div', { class: 'account' }, [
-        session.data && h('p', `Node ${session.data.node} · version ${session.data.version}`),
-        session.data?.secure && h('p', ['Logged in as ', h('strong', session.data.user)]),
+        session.value && h('p', `Node ${session.value.node} · version ${session.value.version}`),
+        session.value?.secure && h('p', ['Logged in as ', h('strong', session.value.user)]),
         h('div', { class: 'actions' }, [
           button(theme.value === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme),
-          session.data?.secure && button('Log out', logOut),
+          session.value?.secure && hasSession() && button('Log out', logOut),
         ]),
       ]),
     ]),

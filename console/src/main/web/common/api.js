@@ -2,12 +2,19 @@
 import { ref } from '../lib/vue.js';
 
 const SESSION_KEY = 'lograft.session';
+const HELD_CONNECTIONS_MAX = 4;
 
 /** @typedef {Record<string, string | number | undefined>} Query */
-/** @typedef {{method?: string, query?: Query, body?: unknown, signal?: AbortSignal, authorization?: string}} Options */
+/** @typedef {{method?: string, query?: Query, body?: unknown, text?: string, signal?: AbortSignal, authorization?: string}} Options */
 
 /** Set when the node asks for a login. */
 export const needsLogin = ref(false);
+
+/** Why the session has ended, unless the user has logged out. */
+export const loginReason = ref('');
+
+/** False for a user who is known by a certificate. */
+export const hasSession = () => sessionStorage.getItem(SESSION_KEY) !== null;
 
 export class ApiError extends Error {
   /** @param {string} message @param {string} code without the prefix ERROR_CODE_ */
@@ -41,20 +48,24 @@ export function queryString(query) {
  * @param {number} status
  */
 function problem(body, status) {
-  const code = body.error?.code?.replace('ERROR_CODE_', '') ?? '';
-  needsLogin.value ||= code === 'UNAUTHENTICATED';
+  const code = body.error?.code?.replace('ERROR_CODE_', '') ?? (status === 403 ? 'NOT_ALLOWED' : '');
+  if (code === 'UNAUTHENTICATED' && !needsLogin.value) {
+    loginReason.value = (hasSession() && body.error?.message) || '';
+    sessionStorage.removeItem(SESSION_KEY);
+    needsLogin.value = true;
+  }
   const place = body.error?.line ? `Line ${body.error.line}, column ${body.error.column}: ` : '';
   return new ApiError(place + (body.error?.message ?? body.message ?? `HTTP status ${status}`), code);
 }
 
 /** @param {string} path @param {Options} options */
-async function send(path, { method = 'GET', query = {}, body, signal, authorization }) {
+async function send(path, { method = 'GET', query = {}, body, text: exact, signal, authorization }) {
   const login = authorization ?? sessionStorage.getItem(SESSION_KEY);
   const response = await fetch(`api/v1/${path}${queryString(query)}`, {
     method,
     signal,
     headers: { 'Content-Type': 'application/json', ...(login ? { Authorization: login } : {}) },
-    body: body === undefined ? undefined : JSON.stringify(body),
+    body: body === undefined ? exact : JSON.stringify(body),
   }).catch(noAnswer);
   if (!response.ok) {
     const text = await response.text().catch(noAnswer);
@@ -65,9 +76,12 @@ async function send(path, { method = 'GET', query = {}, body, signal, authorizat
   return response;
 }
 
+/** For JSON whose numbers must keep their digits. @param {string} path @param {Options} [options] */
+export const requestText = async (path, options = {}) => (await send(path, options)).text().catch(noAnswer);
+
 /** @template T @param {string} path @param {Options} [options] @returns {Promise<T>} */
 export async function request(path, options = {}) {
-  return JSON.parse((await (await send(path, options)).text().catch(noAnswer)) || '{}');
+  return JSON.parse((await requestText(path, options)) || '{}');
 }
 
 /** Calls a gRPC method. @template T @param {string} method @param {object} body @param {AbortSignal} [signal] @returns {Promise<T>} */
@@ -104,6 +118,19 @@ export async function stream(path, options, onLines) {
   if (!complete) throw new ApiError('The response ended early. Try again.', '');
 }
 
+/**
+ * Runs a request that may stay open. A browser has six connections to a node for all its tabs, and some must stay free.
+ * Only pages on loopback or with TLS can count them.
+ * @param {() => Promise<void>} work
+ */
+export async function holdConnection(work) {
+  if (!navigator.locks) return work();
+  for (let slot = 0; slot < HELD_CONNECTIONS_MAX; slot++) {
+    if (await navigator.locks.request(`connection ${slot}`, { ifAvailable: true }, async (lock) => lock && (await work(), true))) return;
+  }
+  throw new ApiError(`This browser already runs ${HELD_CONNECTIONS_MAX} queries on this node. Stop one, or open the console of another node.`, '');
+}
+
 /** @param {string} authorization a Basic or Bearer header */
 export async function logIn(authorization) {
   /** @type {{authorization: string}} */
@@ -115,6 +142,8 @@ export async function logIn(authorization) {
 export async function logOut() {
   // A node that does not answer forgets the session by itself.
   await request('session', { method: 'DELETE' }).catch(() => {});
-  sessionStorage.removeItem(SESSION_KEY);
+  // With the drafts, which may hold passwords.
+  sessionStorage.clear();
+  loginReason.value = '';
   needsLogin.value = true;
 }

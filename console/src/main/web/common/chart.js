@@ -1,10 +1,11 @@
 // Line charts of what was sampled since the page was opened.
 import { h, onMounted, onUnmounted, shallowRef, watch } from '../lib/vue.js';
-import { size } from './format.js';
+import { size, timeOfDay } from './format.js';
 import { part } from './state.js';
 import { color, theme } from './theme.js';
 
 /** @import uPlot from '../lib/uplot.js' */
+/** @typedef {(number | null)[]} Point */
 
 const HEIGHT = 170;
 const SPAN_MIN_S = 60;
@@ -12,19 +13,19 @@ const POINTS_MAX = 450;
 const DECIMAL_STEPS = Array.from({ length: 48 }, (_, index) => [1, 2, 5][index % 3] * 10 ** Math.floor(index / 3));
 const BINARY_STEPS = Array.from({ length: 48 }, (_, index) => 2 ** index);
 
-/** Each point is a time in seconds, followed by one value per series. */
+/** Each point is a time in seconds, followed by one value per series, which is null if it is unknown. */
 export function useHistory() {
-  const points = shallowRef(/** @type {number[][]} */ ([]));
+  const points = shallowRef(/** @type {Point[]} */ ([]));
   return {
     points,
-    add: (/** @type {number[]} */ values) => (points.value = [...points.value.slice(1 - POINTS_MAX), [Date.now() / 1_000, ...values]]),
+    add: (/** @type {Point} */ values) => (points.value = [...points.value.slice(1 - POINTS_MAX), [Date.now() / 1_000, ...values]]),
   };
 }
 
 /** @param {string[]} series @param {(value: number) => string} format @returns {uPlot.Options} */
 function options(series, format) {
   const axis = { stroke: () => color('muted'), ticks: { show: false }, font: '11px system-ui' };
-  const clock = (/** @type {number} */ seconds) => new Date(seconds * 1_000).toLocaleTimeString('en-GB');
+  const clock = (/** @type {number} */ seconds) => timeOfDay(seconds * 1_000);
   return {
     width: 300,
     height: HEIGHT,
@@ -40,7 +41,7 @@ function options(series, format) {
       y: { range: (_plot, _min, max) => [0, Math.max(10, 1.1 * max)] },
     },
     axes: [
-      { ...axis, grid: { show: false }, space: 100, size: 28, values: (_, ticks) => ticks.map(clock) },
+      { ...axis, grid: { show: false }, space: 120, size: 28, values: (_, ticks) => ticks.map(clock) },
       { ...axis, grid: { stroke: () => color('line'), width: 1 }, size: 72, incrs: format === size ? BINARY_STEPS : DECIMAL_STEPS, values: (_, ticks) => ticks.map(format) },
     ],
     series: [{}, ...series.map((label, index) => ({
@@ -54,7 +55,7 @@ function options(series, format) {
   };
 }
 
-/** @param {string} title @param {string[]} series @param {() => number[][]} points @param {(value: number) => string} format */
+/** @param {string} title @param {string[]} series @param {() => Point[]} points @param {(value: number) => string} format */
 export function chart(title, series, points, format) {
   return part(title, () => {
     const element = shallowRef(/** @type {HTMLElement | null} */ (null));
@@ -73,7 +74,10 @@ export function chart(title, series, points, format) {
       resizes.disconnect();
       plot?.destroy();
     });
-    const latest = (/** @type {number} */ index) => points().slice(-1).map((point) => format(point[index + 1]))[0] ?? '–';
+    const latest = (/** @type {number} */ index) => {
+      const value = points().at(-1)?.[index + 1] ?? null;
+      return value === null ? 'unknown' : format(value);
+    };
     return () => [
       h('div', { class: 'legend' }, series.map((name, index) => h('span', [h('i', { class: `series-${index}` }), `${name} `, h('strong', latest(index))]))),
       h('div', { class: 'chart', ref: element, role: 'img', 'aria-label': `${title} over time` }),

@@ -1,6 +1,5 @@
 // Form fields that are bound to a property of a reactive object.
 import { h } from '../lib/vue.js';
-import { ApiError } from './api.js';
 
 /** @import {VNodeChild} from '../lib/vue.js' */
 /** @typedef {Record<string, string>} Values */
@@ -8,7 +7,7 @@ import { ApiError } from './api.js';
 /** @param {string} tag @param {string} label @param {Values} values @param {string} name @param {object} attributes @param {VNodeChild[]} [options] */
 function field(tag, label, values, name, attributes, options) {
   const onInput = (/** @type {Event} */ event) => (values[name] = /** @type {HTMLInputElement} */ (event.target).value);
-  return h('label', { class: 'field', key: name }, [
+  return h('label', { class: 'field', key: label }, [
     h('span', label),
     h(tag, { value: values[name], onInput, 'aria-label': label, spellcheck: false, ...attributes }, options),
   ]);
@@ -28,6 +27,18 @@ export function select(label, values, name, choices) {
   }));
 }
 
+/** The browser's own number field would change what it cannot hold. @param {string} label @param {Values} values @param {string} name */
+export const numberInput = (label, values, name, attributes = {}) => input(label, values, name, { inputmode: 'numeric', ...attributes });
+
+/** @param {Values} values */
+export const timeInput = (values) => input('Time (UTC)', values, 'time', { type: 'datetime-local', step: 1, required: true });
+
+/** Its value is 'true' or empty. @param {string} label @param {Values} values @param {string} name */
+export function checkbox(label, values, name) {
+  const onInput = (/** @type {Event} */ event) => (values[name] = /** @type {HTMLInputElement} */ (event.target).checked ? 'true' : '');
+  return h('label', { class: 'check', key: name }, [h('input', { type: 'checkbox', checked: Boolean(values[name]), onInput }), label]);
+}
+
 /** @param {() => unknown} onSubmit @param {VNodeChild[]} content */
 export function form(onSubmit, content, attributes = {}) {
   return h('form', {
@@ -37,14 +48,4 @@ export function form(onSubmit, content, attributes = {}) {
       onSubmit();
     },
   }, content);
-}
-
-/** Reads one NAME=VALUE per line. @param {string} text @returns {[string, string][]} */
-export function pairs(text) {
-  return text.split('\n').flatMap((line, index) => {
-    const at = line.indexOf('=');
-    if (!line.trim() || line.trim().startsWith('#')) return [];
-    if (at < 1) throw new ApiError(`Line ${index + 1} has no name and equals sign. Write NAME=VALUE.`, '');
-    return [/** @type {[string, string]} */ ([line.slice(0, at).trim(), line.slice(at + 1).trim()])];
-  });
 }

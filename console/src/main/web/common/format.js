@@ -4,7 +4,10 @@ const COMPACT = new Intl.NumberFormat('en-US', { notation: 'compact', maximumFra
 const HEX_ROW = 16;
 
 /** @param {number | null} value */
-export const number = (value) => (value === null ? '–' : WHOLE.format(value));
+export const number = (value) => (value === null ? 'unknown' : WHOLE.format(value));
+
+/** A sum of which some parts may be unknown. @param {number} known @param {boolean} complete @param {(value: number) => string} [format] */
+export const atLeast = (known, complete, format = number) => (complete ? format(known) : known ? `at least ${format(known)}` : 'unknown');
 
 /** @param {number} value */
 export const compact = (value) => COMPACT.format(value);
@@ -18,14 +21,19 @@ export function size(value) {
   return `${Number((value / 1024 ** power).toFixed(power ? 1 : 0))} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
 }
 
-/** In the browser's time zone. @param {number} ms */
+/** In UTC, as on the command line. @param {number} ms */
 export function time(ms) {
-  const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
-  return Number.isNaN(local.getTime()) ? String(ms) : local.toISOString().replace('T', ' ').replace('Z', '');
+  return Number.isNaN(new Date(ms).getTime()) ? String(ms) : new Date(ms).toISOString().replace('T', ' ').replace('Z', ' UTC');
 }
+
+/** @param {number} ms */
+export const timeOfDay = (ms) => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
 
 /** For example "read" for ACL_OPERATION_READ. @param {string} constant @param {string} prefix */
 export const word = (constant, prefix) => constant.replace(prefix, '').toLowerCase().replaceAll('_', '-');
+
+/** The reverse of `word`. @param {string} prefix @param {string} name */
+export const constant = (prefix, name) => prefix + name.toUpperCase().replaceAll('-', '_');
 
 /** @param {string} text */
 export const toBase64 = (text) => btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''));

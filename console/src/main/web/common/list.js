@@ -1,7 +1,7 @@
 // Long lists, in pages.
 import { h, ref } from '../lib/vue.js';
 import { parameter, setParameters } from './route.js';
-import { pager, table } from './ui.js';
+import { empty, pager, table } from './ui.js';
 
 /** @import {Column} from './ui.js' */
 
@@ -31,5 +31,8 @@ export function filterBox(label) {
   });
 }
 
-/** @param {string} text */
-export const matchesFilter = (text) => text.toLowerCase().includes(parameter('filter').toLowerCase());
+/** Whether the text has every word of the filter. @param {string} text */
+export const matchesFilter = (text) => parameter('filter').toLowerCase().split(' ').every((word) => text.toLowerCase().includes(word));
+
+/** For an empty list, unless it has no filter. @param {string} noun */
+export const noMatch = (noun) => parameter('filter') !== '' && empty(`No ${noun} matches`, 'Change the filter.');

@@ -29,18 +29,36 @@ export interface SchemaVersion {
   version: number;
   registered: { id: number; schema?: { type: string; text: string; references: { name: string; subject: string; version: number }[] } };
 }
-export interface Progress { scanned: number; skipped: number; more: boolean }
-export type SearchLine = Message | { progress: Progress } | { done: Progress } | { warning: string };
+export interface Progress { scanned: number }
+export interface SearchEnd extends Progress { more: boolean; remaining: number; stoppedAfter: string | null; unread: number; next: string }
+export type SearchLine = Message | { progress: Progress } | { done: SearchEnd } | { warning: string };
 
-export interface GroupRow { name: string; state: string; type: string; members: number; lag: number | null }
+export interface Lag { lag: number | null; lagAtLeast: number }
+export interface GroupRow extends Lag { name: string; state: string; type: string; members: number }
 export interface GroupPage { total: number; pageSize: number; groups: GroupRow[] }
 export interface Position { topic: string; partition: number; committed: number | null; endOffset: number | null; lag: number | null; member: string | null }
 export interface Member { id: string; clientId: string; host: string; partitions: number }
-export interface Group { name: string; state: string; type: string; lag: number; members: Member[]; partitions: Position[]; queue: QueueRow[] | null }
-export interface QueueRow { topic: string; partition: number; startOffset: number; waiting: number | null; inFlight: number; delayed: number; dead: number }
-export interface Diagnosis { behind: boolean; summary: string; causes: { cause: string; evidence: string }[]; unchecked: string[] }
+export interface Group extends Lag { name: string; state: string; type: string; members: Member[]; partitions: Position[]; queue: QueueRow[] | null }
+export interface QueueRow {
+  topic: string;
+  partition: number;
+  startOffset: number;
+  waiting: number | null;
+  inFlight: number | null;
+  delayed: number | null;
+  deadPending: number;
+  deadLettered: number;
+  discarded: number;
+}
+export interface Redriven { topic: string; returned: number; skipped: number; more: boolean; warnings: string[] }
+export interface Diagnosis { lag: number | null; behind: boolean; summary: string; causes: { cause: string; evidence: string }[]; unchecked: string[] }
 export interface Move { topic: string; partition: number; committed: number | null; offset: number; lag: number }
 
+export interface Mirror { name: string; state: string; lagRecords: string; lagMs: string; problem: string; partitions: { sourceEndOffset: string; lagUnknown?: boolean }[] }
+export interface Link { name: string; bootstrapServers: string; topics: string; paused: boolean; truncate: boolean; rateBytes: string }
+export interface LinkStatus { link: Link; topics: Mirror[]; problems: string[] }
+
+export interface SqlSession { properties?: Record<string, string>; setup?: string[]; variables?: Record<string, string> }
 export type Row = Record<string, unknown>;
 export interface SqlLine {
   columns?: { name: string }[];
@@ -49,12 +67,13 @@ export interface SqlLine {
   deleted?: Row;
   message?: string;
   warning?: string;
-  session?: unknown;
+  session?: SqlSession;
   done?: boolean;
 }
 
 export interface Instance { id?: number; state: string; worker_id: string; trace?: string }
 export interface Connector { name: string; type: string; connector: Instance; tasks: Instance[] }
+export interface Definition { name: string; required: boolean; default_value: string | null; documentation: string }
 export interface Validation { configs: { value: { name: string; errors: string[] } | null }[] }
 
 export interface User { name: string; credentials: { mechanism: string }[] }

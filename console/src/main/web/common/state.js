@@ -1,12 +1,17 @@
 // State that lives as long as the part of the page that made it.
-import { defineComponent, h, onUnmounted, shallowReactive } from '../lib/vue.js';
+import { defineComponent, h, onUnmounted, shallowReactive, shallowRef } from '../lib/vue.js';
 import { asApiError } from './api.js';
 
 /** @import {VNodeChild} from '../lib/vue.js' */
 /** @import {ApiError} from './api.js' */
+/** @import {Session} from './model.js' */
 /** @typedef {() => () => VNodeChild} Setup */
 
 const POLL_LIMIT_MS = 20_000;
+const LATE_MS = 8_000;
+
+/** The user and the node, as last reported. */
+export const session = shallowRef(/** @type {Session | null} */ (null));
 
 const Part = defineComponent((/** @type {{setup: Setup}} */ props) => props.setup(), { props: ['setup'] });
 
@@ -40,25 +45,56 @@ export function useTask() {
   return task;
 }
 
-/** @template T @typedef {{readonly data: T | null, readonly error: ApiError | null, refresh: () => void}} Poll */
+/**
+ * @template T
+ * @typedef {object} Poll
+ * @property {T | null} data the last response, however old
+ * @property {T | null} current null while that is stale
+ * @property {number} loadedAtMs
+ * @property {number} staleMs the age of stale data; otherwise 0
+ * @property {ApiError | null} error
+ * @property {() => void} refresh
+ */
 
 /**
- * Loads now, and again at intervals while the tab is visible. The last data stays when a request fails.
- * @template T @param {(signal: AbortSignal) => Promise<T>} load @param {number} intervalMs @returns {Poll<T>}
+ * Loads now, and again at intervals while the tab is visible. The data is stale after a failed request, and while a response is overdue.
+ * @template T @param {(signal: AbortSignal) => Promise<T>} load @param {number} intervalMs @returns {Readonly<Poll<T>>}
  */
 export function usePoll(load, intervalMs) {
   const task = useTask();
-  const latest = /** @type {{data: T | null}} */ (shallowReactive({ data: null }));
-  const refresh = () => void task.run(async (signal) => (latest.data = await load(AbortSignal.any([signal, AbortSignal.timeout(POLL_LIMIT_MS)]))), true);
-  const timer = setInterval(() => {
+  const latest = shallowReactive({ data: /** @type {T | null} */ (null), atMs: 0, ageMs: 0, late: false });
+  const refresh = () => void task.run(async (signal) => {
+    const data = await load(AbortSignal.any([signal, AbortSignal.timeout(POLL_LIMIT_MS)]));
+    if (!signal.aborted) Object.assign(latest, { data, atMs: Date.now(), ageMs: 0, late: false });
+  }, true);
+  function age() {
+    latest.ageMs = Date.now() - latest.atMs;
+    latest.late = latest.ageMs > intervalMs + LATE_MS;
+  }
+  function tick() {
     // Repeating a denied request would fill the audit log.
     if (!task.busy && !document.hidden && task.error?.code !== 'NOT_ALLOWED') refresh();
-  }, intervalMs);
-  onUnmounted(() => clearInterval(timer));
+  }
+  const timers = [setInterval(tick, intervalMs), setInterval(age, 1_000)];
+  document.addEventListener('visibilitychange', tick);
+  onUnmounted(() => {
+    timers.forEach(clearInterval);
+    document.removeEventListener('visibilitychange', tick);
+  });
   refresh();
+  const isStale = () => latest.data !== null && (task.error !== null || latest.late);
   return {
     get data() {
       return latest.data;
+    },
+    get current() {
+      return isStale() ? null : latest.data;
+    },
+    get loadedAtMs() {
+      return latest.atMs;
+    },
+    get staleMs() {
+      return isStale() ? Math.max(1, latest.ageMs) : 0;
     },
     get error() {
       return task.error;

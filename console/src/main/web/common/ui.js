@@ -1,6 +1,6 @@
 // The building blocks of the pages. Strings become text nodes, never markup.
 import { h } from '../lib/vue.js';
-import { number } from './format.js';
+import { number, timeOfDay } from './format.js';
 import { href } from './route.js';
 
 /** @import {VNodeChild} from '../lib/vue.js' */
@@ -20,8 +20,15 @@ export const muted = (text) => h('span', { class: 'muted' }, text);
 /** @param {string} label @param {() => unknown} onClick @param {Record<string, unknown>} [attributes] */
 export const button = (label, onClick, attributes) => h('button', { type: 'button', onClick: () => onClick(), ...attributes }, label);
 
+/** Opens the dialog of a change that cannot be undone. @param {string} label @param {() => unknown} onClick @param {Record<string, unknown>} [attributes] */
+export const dangerButton = (label, onClick, attributes) => button(label, onClick, { class: 'destructive', ...attributes });
+
+/** Replaces the flags that a message of the server advises by the screen's labels. Whole commands stay. @param {string} text @param {Record<string, string>} flags */
+export const withLabels = (text, flags) => text.replace(/`[^`]*`|(?:\b(add|give) )?(?<![\w'"-])--([a-z-]+)/g, (all, verb, flag) =>
+  (Object.hasOwn(flags, flag) ? `${verb === 'add' ? 'choose ' : verb ? `${verb} ` : ''}“${flags[flag]}”` : all));
+
 /** Shows `commands` in a message of the server as code. @param {string} text */
-export const withCode = (text) => text.split('`').map((piece, index) => (index % 2 ? h('code', piece) : piece));
+export const withCode = (text) => text.split(/`([^`]+)`/).map((piece, index) => (index % 2 ? h('code', piece) : piece));
 
 /** @param {string} title @param {VNodeChild} subtitle @param {VNodeChild[]} [actions] */
 export function heading(title, subtitle, actions = []) {
@@ -48,16 +55,20 @@ export const empty = (title, advice) => h('div', { class: 'empty' }, [h('strong'
 /** @param {string} [text] */
 export const loading = (text = 'Loading') => h('div', { class: 'loading', role: 'status' }, [h('span', { class: 'spinner' }), `${text}…`]);
 
-/** @param {ApiError | null} error */
-export const problem = (error) => error && h('div', { class: 'notice bad', role: 'alert' }, withCode(error.message));
+/** @param {ApiError | null} error @param {Record<string, string>} [flags] */
+export const problem = (error, flags = {}) => error && h('div', { class: 'notice bad', role: 'alert' }, withCode(withLabels(error.message, flags)));
 
 /** @param {string} text @param {Tone} tone */
 export const notice = (text, tone) => h('div', { class: ['notice', tone], role: 'status' }, withCode(text));
 
-/** The loading, error and loaded states of a request. @template T @param {Poll<T>} poll @param {(data: T) => VNodeChild} render */
+/** The loading, error, stale and loaded states of a request. @template T @param {Poll<T>} poll @param {(data: T) => VNodeChild} render */
 export function loaded(poll, render) {
   if (poll.error?.code === 'NOT_ALLOWED') return [null, empty('You do not have access to this', poll.error.message)];
-  return [problem(poll.error), poll.data === null ? !poll.error && loading() : render(poll.data)];
+  return [
+    problem(poll.error),
+    poll.staleMs > 0 && h('div', { class: 'notice warn' }, `Out of date: this is the state of ${timeOfDay(poll.loadedAtMs)}, ${number(poll.staleMs / 1_000)} s ago.`),
+    poll.data === null ? !poll.error && loading() : h('div', { class: ['loaded', { stale: poll.staleMs > 0 }] }, [render(poll.data)]),
+  ];
 }
 
 /** @template T @typedef {{title: string, cell: (row: T) => VNodeChild, class?: string}} Column */

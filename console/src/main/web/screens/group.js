@@ -1,23 +1,32 @@
-import { h, shallowRef } from '../lib/vue.js';
+import { h, shallowRef, watch } from '../lib/vue.js';
 import { request } from '../common/api.js';
 import { chart, useHistory } from '../common/chart.js';
-import { compact, count, number } from '../common/format.js';
+import { atLeast, compact, count, number, timeOfDay } from '../common/format.js';
 import { usePagedTable } from '../common/list.js';
 import { parameter } from '../common/route.js';
 import { part, usePoll, useTask } from '../common/state.js';
-import { badge, button, card, empty, heading, link, loaded, loading, muted, problem, withCode } from '../common/ui.js';
+import { badge, button, card, dangerButton, empty, heading, link, loaded, loading, muted, problem, tabs, withCode } from '../common/ui.js';
+import { deadLetters } from './dead-letters.js';
 import { resetOffsets } from './group-reset.js';
 import { groupBadge } from './groups.js';
 
 /** @import {Diagnosis, Group, QueueRow} from '../common/model.js' */
 
-/** @param {string} name */
-function diagnosis(name) {
+/** @param {string} name @param {() => Group | null} group */
+function diagnosis(name, group) {
   const task = useTask();
   const found = shallowRef(/** @type {Diagnosis | null} */ (null));
-  const check = () => task.run(async (signal) => (found.value = await request('group/diagnosis', { query: { name }, signal })));
+  let foundAtMs = 0;
+  const check = () => task.run(async (signal) => {
+    found.value = null;
+    found.value = await request('group/diagnosis', { query: { name }, signal });
+    foundAtMs = Date.now();
+  });
   void check();
+  // Only a catch-up starts another observation: the lag of a busy group comes and goes.
+  watch(group, (now) => now?.lag === 0 && (found.value?.behind || found.value?.causes.length) && now.lag !== found.value.lag && check());
   const result = () => found.value && [
+    muted(`As observed at ${timeOfDay(foundAtMs)}`),
     h('p', found.value.summary),
     h('ul', { class: 'causes' }, found.value.causes.map(({ cause, evidence }) => h('li', [badge(cause, 'warn'), h('div', withCode(evidence))]))),
     found.value.unchecked.map((reason) => h('p', [muted(`Not checked: ${reason}`)])),
@@ -32,7 +41,10 @@ export function groupScreen() {
   const history = useHistory();
   const group = usePoll(async (signal) => {
     /** @type {Group} */
-    const found = await request('group', { query: { name }, signal });
+    const found = await request('group', { query: { name }, signal }).catch((failure) => {
+      history.add([null]);
+      throw failure;
+    });
     history.add([found.lag]);
     return found;
   }, 2_000);
@@ -56,7 +68,7 @@ export function groupScreen() {
     ? partitionTable('Partitions', found.partitions, [
         { title: 'Topic', class: 'wrap', cell: (each) => link(each.topic, 'topic', { name: each.topic }) },
         { title: 'Partition', class: 'number', cell: (each) => String(each.partition) },
-        { title: 'Committed offset', class: 'number', cell: (each) => number(each.committed) },
+        { title: 'Committed offset', class: 'number', cell: (each) => (each.committed === null ? 'none' : number(each.committed)) },
         { title: 'End offset', class: 'number', cell: (each) => number(each.endOffset) },
         { title: 'Lag', class: 'number', cell: (each) => number(each.lag) },
         { title: 'Member', class: 'code', cell: (each) => each.member ?? muted('none') },
@@ -70,22 +82,30 @@ export function groupScreen() {
     { title: 'Waiting', class: 'number', cell: (each) => number(each.waiting) },
     { title: 'In flight', class: 'number', cell: (each) => number(each.inFlight) },
     { title: 'Delayed', class: 'number', cell: (each) => number(each.delayed) },
-    { title: 'Dead', class: 'number', cell: (each) => number(each.dead) },
+    { title: 'Dead, not yet written', class: 'number', cell: (each) => number(each.deadPending) },
+    { title: 'Dead-lettered', class: 'number', cell: (each) => number(each.deadLettered) },
+    { title: 'Discarded', class: 'number', cell: (each) => number(each.discarded) },
   ]);
+  /** @param {Group} found */
+  const progress = (found) => [
+    h('div', { class: 'columns' }, [
+      part(`diagnosis ${resets.value}`, () => diagnosis(name, () => group.current)),
+      card('Lag over time', chart('Lag', ['Records'], () => history.points.value, compact)),
+    ]),
+    card('Members', members(found)),
+    card('Partitions', found.queue?.length ? queue(found.queue) : partitions(found)),
+  ];
+  /** @param {Group} found */
+  const lag = ({ lag: exact, lagAtLeast }) => (exact === null && !lagAtLeast ? 'lag unknown' : `lag of ${atLeast(lagAtLeast, exact !== null, (value) => count(value, 'record'))}`);
   return () => {
-    const now = group.data;
+    const now = group.current;
+    const tab = group.data?.queue && parameter('tab') === 'dead letters' ? 'dead letters' : 'progress';
     return [
-      heading(name || 'Group', now ? [`${count(now.members.length, 'member')} · lag of ${count(now.lag, 'record')} `, groupBadge(now.state)] : 'Group', [
-        now && button('Reset offsets', () => resetOffsets(now, onReset), { disabled: !now.partitions.length }),
+      heading(name || 'Group', now ? [`${count(now.members.length, 'member')} · ${lag(now)} `, groupBadge(now.state)] : 'Group', [
+        now && dangerButton('Reset offsets', () => resetOffsets(now, onReset), { disabled: !now.partitions.length }),
       ]),
-      loaded(group, (found) => [
-        h('div', { class: 'columns' }, [
-          part(`diagnosis ${resets.value}`, () => diagnosis(name)),
-          card('Lag over time', chart('Lag', ['Records'], () => history.points.value, compact)),
-        ]),
-        card('Members', members(found)),
-        card('Partitions', found.queue?.length ? queue(found.queue) : partitions(found)),
-      ]),
+      group.data?.queue && tabs('group', { name }, ['Progress', 'Dead letters'], tab),
+      tab === 'progress' ? loaded(group, progress) : part('dead letters', () => deadLetters(name)),
     ];
   };
 }

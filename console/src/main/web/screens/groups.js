@@ -1,7 +1,7 @@
 import { watch } from '../lib/vue.js';
 import { request } from '../common/api.js';
-import { count, number } from '../common/format.js';
-import { filterBox } from '../common/list.js';
+import { atLeast, count, number } from '../common/format.js';
+import { filterBox, noMatch } from '../common/list.js';
 import { parameter, setParameters } from '../common/route.js';
 import { usePoll } from '../common/state.js';
 import { badge, card, empty, heading, link, loaded, pager, table } from '../common/ui.js';
@@ -23,9 +23,7 @@ export function groupsScreen() {
   /** @param {GroupPage} found */
   const list = ({ groups, total, pageSize }) => {
     if (!total) {
-      return parameter('filter')
-        ? empty('No group matches', 'Change the filter.')
-        : empty('No consumer groups yet', 'A group appears when a consumer joins it, as with `lograft consume TOPIC --group NAME`.');
+      return noMatch('group') || empty('No consumer groups yet', 'A group appears when a consumer joins it, as with `lograft consume TOPIC --group NAME`.');
     }
     return [
       table('Groups', groups, [
@@ -33,13 +31,13 @@ export function groupsScreen() {
         { title: 'State', cell: (group) => groupBadge(group.state) },
         { title: 'Protocol', cell: (group) => group.type },
         { title: 'Members', class: 'number', cell: (group) => number(group.members) },
-        { title: 'Lag', class: 'number', cell: (group) => number(group.lag) },
+        { title: 'Lag', class: 'number', cell: (group) => atLeast(group.lagAtLeast, group.lag !== null) },
       ]),
       pager(Number(parameter('page')), pageSize, total, (next) => setParameters({ page: next })),
     ];
   };
   return () => [
-    heading('Consumer groups', page.data ? count(page.data.total, 'group') : 'Groups'),
+    heading('Consumer groups', page.current ? count(page.current.total, 'group') : 'Groups'),
     card('All groups', loaded(page, list), [filterBox('Filter groups')]),
   ];
 }

@@ -1,70 +1,60 @@
 // The cluster links, and the topics of one.
-import { h, reactive } from '../lib/vue.js';
 import { call } from '../common/api.js';
-import { confirmChange, openDialog } from '../common/dialog.js';
-import { input, pairs, textarea } from '../common/form.js';
-import { count, number, word } from '../common/format.js';
-import { filterBox, matchesFilter, usePagedTable } from '../common/list.js';
+import { confirmChange } from '../common/dialog.js';
+import { atLeast, count, number, size, word } from '../common/format.js';
+import { filterBox, matchesFilter, noMatch, usePagedTable } from '../common/list.js';
 import { href, parameter } from '../common/route.js';
 import { usePoll, useTask } from '../common/state.js';
-import { badge, button, card, empty, heading, link, loaded, notice, problem, withCode } from '../common/ui.js';
+import { badge, button, card, dangerButton, empty, heading, link, loaded, notice, problem, tiles, withCode, withLabels } from '../common/ui.js';
+import { createLink, editLink, FLAGS, resumeLink } from './link-settings.js';
 
-/** @typedef {{name: string, state: string, lagRecords: string, lagMs: string, problem: string}} Mirror */
-/** @typedef {{link: {name: string, bootstrapServers: string, paused: boolean}, topics: Mirror[], problems: string[]}} Status */
+/** @import {LinkStatus, Mirror} from '../common/model.js' */
 
 const REFRESH_MS = 2_000;
 
 /** @param {string} name @param {AbortSignal} signal */
-const describe = async (name, signal) => /** @type {{links: Status[]}} */ (await call('LinkService/DescribeLinks', { name }, signal)).links;
+const describe = async (name, signal) => /** @type {{links: LinkStatus[]}} */ (await call('LinkService/DescribeLinks', { name, withPartitions: true }, signal)).links;
 
 /** @param {Mirror} topic */
 const isPromoted = (topic) => topic.state === 'MIRROR_STATE_PROMOTED';
 
-/** @param {Status} status */
-function health({ link: { paused }, topics, problems }) {
+/** @param {LinkStatus} status @param {Mirror} topic */
+const knowsLag = (status, topic) => isPromoted(topic)
+  || !(status.link.paused || topic.partitions.some((each) => each.lagUnknown || Number(each.sourceEndOffset) < 0));
+
+/** @param {LinkStatus} status @param {Mirror[]} topics */
+const lag = (status, topics) => atLeast(topics.reduce((sum, topic) => sum + Number(topic.lagRecords), 0), topics.every((topic) => knowsLag(status, topic)));
+
+/** @param {LinkStatus} status */
+function health(status) {
+  const { link: { paused }, topics, problems } = status;
   if (paused) return badge('paused', 'warn');
-  return problems.length || topics.some((topic) => topic.problem) ? badge('has problems', 'bad') : badge('running', 'good');
+  if (problems.length || topics.some((topic) => topic.problem)) return badge('has problems', 'bad');
+  if (topics.every(isPromoted)) return badge('copies nothing', 'warn');
+  return topics.every((topic) => knowsLag(status, topic)) ? badge('running', 'good') : badge('lag unknown', 'warn');
 }
 
-/** @param {() => void} refresh */
-function create(refresh) {
-  const values = reactive({ name: '', from: '', topics: '', config: '' });
-  openDialog({
-    title: 'Create a link',
-    content: () => [
-      input('Name', values, 'name', { required: true, maxlength: 100 }),
-      input('Brokers of the source', values, 'from', { required: true, placeholder: 'kafka1:9092,kafka2:9092' }),
-      input('Topics, as a pattern', values, 'topics', { placeholder: '.*' }),
-      textarea('Client properties, one per line', values, 'config', { placeholder: 'security.protocol=SASL_SSL' }),
-      h('p', withCode('For key stores, keytabs, ACLs and schemas, use `lograft link create`.')),
-    ],
-    action: () => 'Create',
-    async submit() {
-      const name = values.name.trim();
-      await call('LinkService/CreateLink', { link: { name, bootstrapServers: values.from, topics: values.topics.trim() }, sourceConfig: Object.fromEntries(pairs(values.config)) });
-      refresh();
-      return `Created link ${name}.`;
-    },
-  });
-}
+/** @param {LinkStatus} status */
+const pattern = (status) => status.link.topics || 'all topics';
 
 export function linksScreen() {
   const links = usePoll((signal) => describe('', signal), REFRESH_MS);
   const paged = usePagedTable();
-  /** @param {Status[]} all */
+  /** @param {LinkStatus[]} all */
   function list(all) {
     if (!all.length) return empty('No links yet', 'A link mirrors topics from Kafka or another Lograft cluster, with the same offsets.');
     return paged('Links', all, [
       { title: 'Link', class: 'wrap', cell: ({ link: { name } }) => link(name, 'link', { name }) },
       { title: 'Source', class: 'wrap', cell: (status) => status.link.bootstrapServers },
+      { title: 'Pattern', class: 'code wrap', cell: pattern },
       { title: 'State', cell: health },
       { title: 'Mirrored', class: 'number', cell: ({ topics }) => number(topics.filter((topic) => !isPromoted(topic)).length) },
       { title: 'Promoted', class: 'number', cell: ({ topics }) => number(topics.filter(isPromoted).length) },
-      { title: 'Lag', class: 'number', cell: ({ topics }) => number(topics.reduce((sum, topic) => sum + Number(topic.lagRecords), 0)) },
+      { title: 'Lag', class: 'number', cell: (status) => lag(status, status.topics) },
     ]);
   }
   return () => [
-    heading('Links', links.data ? count(links.data.length, 'link') : 'Cluster links', [button('Create link', () => create(links.refresh), { class: 'primary' })]),
+    heading('Links', links.current ? count(links.current.length, 'link') : 'Cluster links', [button('Create link', () => createLink(links.refresh), { class: 'primary' })]),
     card('All links', loaded(links, list)),
   ];
 }
@@ -81,16 +71,25 @@ export function linkScreen() {
     state.refresh();
   });
 
-  /** @param {Mirror} topic @param {boolean} force */
-  const promote = (topic, force) => confirmChange({
+  /** @param {LinkStatus} status @param {Mirror} topic */
+  const missing = (status, topic) => (knowsLag(status, topic)
+    ? `The copy is ${count(Number(topic.lagRecords), 'offset')} behind`
+    : `It is unknown how far the copy is behind${Number(topic.lagRecords) ? ` (at least ${count(Number(topic.lagRecords), 'offset')})` : ''}`);
+
+  /** @param {LinkStatus} status @param {Mirror} topic @param {boolean} force */
+  const promote = (status, topic, force) => confirmChange({
     title: `Promote ${topic.name}`,
     text: force
-      ? `Only for a lost source. At least ${count(Number(topic.lagRecords), 'offset')} will be missing, and open transactions are aborted.`
+      ? `Only for a lost source. ${missing(status, topic)}. What it lacks is never copied, and open transactions are aborted.`
       : 'The topic becomes writable here and is no longer copied. Stop its producers and consumers at the source first.',
     action: force ? 'Promote by force' : 'Promote',
     name: force ? topic.name : undefined,
+    flags: FLAGS,
     async submit() {
-      await call('LinkService/PromoteLink', { name, topics: topic.name.replaceAll('.', '\\.'), force });
+      await call('LinkService/PromoteLink', { name, topics: topic.name.replaceAll('.', '\\.'), force }).catch((failure) => {
+        // Here, Force applies to one topic.
+        throw Object.assign(failure, { message: failure.message.replace(/, which promotes every topic unless --topics names some/, '') });
+      });
       state.refresh();
       return `Promoted ${topic.name}.`;
     },
@@ -98,7 +97,7 @@ export function linkScreen() {
 
   const remove = () => confirmChange({
     title: `Delete link ${name}`,
-    text: 'Its credentials are deleted, and promoted topics stay. Topics that it still mirrors must be promoted first.',
+    text: 'The link and its credentials are deleted, and promoted topics stay. Topics that it still mirrors must be promoted first.',
     action: 'Delete',
     async submit() {
       await call('LinkService/DeleteLink', { name });
@@ -107,23 +106,36 @@ export function linkScreen() {
     },
   });
 
-  /** @param {Status} status */
+  /** @param {LinkStatus} status @param {Mirror[]} topics */
+  const list = (status, topics) => (topics.length
+    ? paged('Topics', topics, [
+        { title: 'Topic', class: 'wrap', cell: (topic) => link(topic.name, 'topic', { name: topic.name }) },
+        { title: 'State', cell: (topic) => (status.link.paused && !isPromoted(topic) ? 'paused' : word(topic.state, 'MIRROR_STATE_')) },
+        { title: 'Lag', class: 'number', cell: (topic) => lag(status, [topic]) },
+        { title: 'Lag in seconds', class: 'number', cell: (topic) => atLeast(Math.floor(Number(topic.lagMs) / 1_000), knowsLag(status, topic)) },
+        { title: 'Problem', class: 'wrap', cell: (topic) => withCode(withLabels(topic.problem, FLAGS)) },
+        {
+          title: 'Actions',
+          class: 'controls',
+          cell: (topic) => !isPromoted(topic) && [dangerButton('Promote', () => promote(status, topic, false)), dangerButton('Force', () => promote(status, topic, true))],
+        },
+      ])
+    : noMatch('topic') || empty('No topic is mirrored', 'None of the source matches the pattern, or the link has not reached the source yet.'));
+
+  /** @param {LinkStatus} status */
   const content = (status) => [
     heading(name, [`From ${status.link.bootstrapServers} `, health(status)], [
+      button('Edit', () => editLink(status.link, state.refresh)),
       !status.link.paused && button('Pause', () => pause(true)),
-      (status.link.paused || status.topics.some((topic) => topic.state === 'MIRROR_STATE_STOPPED')) && button('Resume', () => pause(false)),
-      button('Delete', remove),
+      status.topics.some((topic) => topic.state === 'MIRROR_STATE_STOPPED')
+        ? button('Resume', () => resumeLink(name, state.refresh))
+        : status.link.paused && button('Resume', () => pause(false)),
+      dangerButton('Delete', remove),
     ]),
-    problem(task.error),
-    status.problems.map((text) => notice(text, 'bad')),
-    card('Topics', paged('Topics', status.topics.filter((topic) => matchesFilter(topic.name)), [
-      { title: 'Topic', class: 'wrap', cell: (topic) => link(topic.name, 'topic', { name: topic.name }) },
-      { title: 'State', cell: (topic) => word(topic.state, 'MIRROR_STATE_') },
-      { title: 'Lag', class: 'number', cell: (topic) => number(Number(topic.lagRecords)) },
-      { title: 'Lag in seconds', class: 'number', cell: (topic) => number(Number(topic.lagMs) / 1_000) },
-      { title: 'Problem', class: 'wrap', cell: (topic) => withCode(topic.problem) },
-      { title: 'Actions', cell: (topic) => !isPromoted(topic) && h('div', { class: 'actions' }, [button('Promote', () => promote(topic, false)), button('Force', () => promote(topic, true))]) },
-    ]), [filterBox('Filter topics')]),
+    problem(task.error, FLAGS),
+    status.problems.map((text) => notice(withLabels(text, FLAGS), 'bad')),
+    tiles([['Pattern', pattern(status)], ['Rate per broker', Number(status.link.rateBytes) ? `${size(Number(status.link.rateBytes))}/s` : 'unlimited']]),
+    card('Topics', list(status, status.topics.filter((topic) => matchesFilter(topic.name))), [filterBox('Filter topics')]),
   ];
   return () => loaded(state, (found) => found.map(content));
 }

@@ -1,9 +1,9 @@
 import { h, reactive } from '../lib/vue.js';
-import { logIn } from '../common/api.js';
+import { logIn, loginReason } from '../common/api.js';
 import { form, input, select } from '../common/form.js';
 import { toBase64 } from '../common/format.js';
 import { useTask } from '../common/state.js';
-import { problem } from '../common/ui.js';
+import { notice, problem } from '../common/ui.js';
 
 export function loginScreen() {
   const values = reactive({ method: 'Password', user: '', password: '', token: '' });
@@ -12,6 +12,7 @@ export function loginScreen() {
   return () => h('main', { class: 'login' }, [
     form(() => task.run(() => logIn(header())), [
       h('h1', { class: 'brand' }, [h('img', { src: 'console/logo.svg', alt: '' }), 'Log in to Lograft']),
+      loginReason.value && notice(loginReason.value, 'warn'),
       select('Log in with', values, 'method', ['Password', 'OAuth token']),
       values.method === 'Password'
         ? [

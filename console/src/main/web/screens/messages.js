@@ -1,16 +1,16 @@
-// The message browser. The link holds the search; the node bounds it.
-import { h, reactive, shallowReactive, watch } from '../lib/vue.js';
-import { stream } from '../common/api.js';
+// The message browser. The link holds the search and the open record.
+import { h, reactive, shallowRef, watch } from '../lib/vue.js';
 import { useDecoding } from '../common/decoding.js';
-import { form, input, select } from '../common/form.js';
+import { form, input, numberInput, select, timeInput } from '../common/form.js';
 import { count, formatted, indent, number, preview, size, time } from '../common/format.js';
+import { invalid, OFFSET_MAX, utcTime, whole } from '../common/parse.js';
 import { parameter, setParameters } from '../common/route.js';
 import { useTask } from '../common/state.js';
 import { badge, button, card, empty, loading, muted, notice, problem, table } from '../common/ui.js';
+import { readPage, useSearch } from './record-search.js';
 
-/** @import {Decoded, Message, Progress, SearchLine} from '../common/model.js' */
-
-const LIMIT = 100;
+/** @import {Decoded, Message} from '../common/model.js' */
+/** @import {Column} from '../common/ui.js' */
 
 /** @type {[string, string][]} */
 const STARTS = [['newest', 'Newest'], ['earliest', 'Oldest'], ['offset', 'From offset'], ['time', 'From time'], ['tail', 'Live tail']];
@@ -40,90 +40,120 @@ function details({ partition, record, bytes, truncated }, decodedOf, close) {
   ], [button('Close', close)]);
 }
 
+/** @param {Message} message */
+const address = (message) => `${message.partition}-${message.record.offset}`;
+
+/** @param {Message} message @param {string} name */
+const deadLetterField = ({ record }, name) => preview(record.headers.findLast((header) => header.name === `__dlq.errors.${name}`)?.value ?? '');
+
+/** @type {Column<Message>[]} */
+const DEAD_LETTER_COLUMNS = [
+  { title: 'Queue', class: 'key', cell: (message) => deadLetterField(message, 'group') },
+  {
+    title: 'Origin',
+    class: 'wrap',
+    cell: (message) => deadLetterField(message, 'topic') && `${deadLetterField(message, 'topic')}-${deadLetterField(message, 'partition')} at ${deadLetterField(message, 'offset')}`,
+  },
+  { title: 'Attempts', class: 'number', cell: (message) => deadLetterField(message, 'delivery.count') },
+  { title: 'Reason', class: 'wrap', cell: (message) => deadLetterField(message, 'message') },
+];
+
+/** The record that the link names, which need not be on the page. @param {string} topic @param {() => Message[]} shown */
+function useOpenRecord(topic, shown) {
+  const task = useTask();
+  const message = shallowRef(/** @type {Message | null} */ (null));
+  watch(() => parameter('record'), (wanted) => task.run(async (signal) => {
+    message.value = shown().find((each) => address(each) === wanted) ?? null;
+    if (!wanted || message.value) return;
+    const [, partition, at] = /^(\d+)-(\d+)$/.exec(wanted) ?? [];
+    if (!at) throw invalid(`The link names the record ${wanted}. Write PARTITION-OFFSET.`);
+    const { messages: [first], warnings, end } = await readPage({ topic, partition, at, from: 'offset', limit: 1, isolation: parameter('isolation') }, null, signal);
+    if (!first || address(first) !== wanted) {
+      throw invalid(end?.unread ? warnings[0] : `Partition ${partition} has no record at offset ${at}. It may be deleted, compacted or uncommitted.`);
+    }
+    message.value = first;
+  }), { immediate: true });
+  return { task, message };
+}
+
 /** @param {string} topic @param {() => number} produced changes when this page has produced a record */
 export function messageBrowser(topic, produced) {
   const values = reactive({ from: '', offset: '', time: '', partition: '', filter: '', isolation: '' });
-  const found = shallowReactive({
-    messages: /** @type {Message[]} */ ([]),
-    progress: /** @type {Progress | null} */ (null),
-    warning: '',
-    selected: /** @type {Message | null} */ (null),
-    stopped: false,
-  });
-  const task = useTask();
-  const decoding = useDecoding(() => found.messages);
+  const { task, found, ...pages } = useSearch();
+  const typing = useTask();
+  const open = useOpenRecord(topic, () => found.messages);
+  const decoding = useDecoding(() => (open.message.value && !found.messages.includes(open.message.value) ? [open.message.value, ...found.messages] : found.messages));
   const tails = () => linked().from === 'tail';
-
-  /** @param {SearchLine[]} lines */
-  function take(lines) {
-    const messages = lines.filter((each) => 'record' in each);
-    if (messages.length) found.messages = tails() ? [...messages.reverse(), ...found.messages].slice(0, LIMIT) : [...found.messages, ...messages];
-    for (const each of lines) {
-      if ('warning' in each) found.warning = each.warning;
-      if ('progress' in each) found.progress = each.progress;
-      if ('done' in each) found.progress = each.done;
-    }
-  }
 
   function search() {
     const { from, at, partition, filter, isolation } = linked();
-    Object.assign(values, { from, partition, filter, isolation, offset: from === 'offset' ? at : '', time: from === 'time' ? time(Number(at)).slice(0, 19) : '' });
-    Object.assign(found, { messages: [], progress: null, warning: '', selected: null, stopped: false });
-    void task.run((signal) => stream('records', { query: { topic, ...linked(), limit: LIMIT }, signal }, take));
+    Object.assign(values, { from, partition, filter, isolation, offset: from === 'offset' ? at : '', time: from === 'time' ? time(Number(at)).slice(0, 19).replace(' ', 'T') : '' });
+    pages.start({ topic, ...linked() });
   }
 
   const key = () => JSON.stringify(linked());
-  function submit() {
+  const submit = () => typing.run(async () => {
     const before = key();
-    const at = values.from === 'time' ? new Date(values.time).getTime() : values.from === 'offset' ? values.offset : '';
-    setParameters({ from: values.from, at, partition: values.partition, filter: values.filter, isolation: values.isolation });
+    const at = values.from === 'time' ? utcTime(values.time) : values.from === 'offset' ? whole('Offset', values.offset, 0, OFFSET_MAX) : '';
+    setParameters({ from: values.from, at, partition: whole('Partition', values.partition, 0), filter: values.filter, isolation: values.isolation, record: '' });
     if (key() === before) search();
-  }
-  function stop() {
-    task.cancel();
-    found.stopped = true;
-  }
+  });
   watch(key, search, { immediate: true });
   watch(produced, () => !tails() && search());
 
   function status() {
-    if (!found.progress) return '';
-    const { scanned, skipped, more } = found.progress;
-    const rest = tails() ? skipped > 0 && `${number(skipped)} too fast to show` : (more || skipped > 0) && 'the topic has more';
-    return [`${number(found.messages.length)} shown`, `${count(scanned, 'record')} read`, rest].filter(Boolean).join(' · ');
+    const rest = tails() ? found.passedOver > 0 && `${count(found.passedOver, 'offset')} skipped to keep up` : found.end?.more && `${count(found.end.remaining, 'offset')} to go`;
+    return (found.end || found.scanned > 0) && muted([`${number(found.messages.length)} shown`, `${count(found.scanned, 'record')} read`, rest].filter(Boolean).join(' · '));
   }
 
-  function results() {
-    if (found.messages.length) {
-      return table('Messages', found.messages, [
-        { title: 'Time', cell: (message) => button(time(Number(message.record.timestampMs)), () => (found.selected = message), { class: 'link' }) },
-        { title: 'Partition', class: 'number', cell: (message) => String(message.partition) },
-        { title: 'Offset', class: 'number', cell: (message) => message.record.offset },
-        { title: 'Key', class: 'code key', cell: (message) => line(message.record.key, decoding.of(message, 'key')) },
-        { title: 'Value', class: 'code rest', cell: (message) => line(message.record.value, decoding.of(message, 'value')) },
-      ], (message) => `${message.partition}/${message.record.offset}`);
-    }
-    if (task.busy) return loading(tails() && found.progress ? 'Waiting for new records' : 'Searching');
-    if (found.stopped) return empty('Stopped', 'Search again to continue.');
-    return !task.error && empty('No records', linked().filter ? 'None of the records that were read contains this text.' : 'Produce one, or choose another start.');
+  function nothing() {
+    const { end } = found;
+    if (task.error) return null;
+    if (task.busy && !end) return loading('Searching');
+    if (found.tailing) return loading('Waiting for new records');
+    if (!end || tails()) return empty('Stopped', 'Search again to continue.');
+    if (end.unread) return empty('Some records could not be read', 'The message above has the cause. Search again when it is repaired.');
+    if (end.more) return empty('No match so far', 'Continue the search, or narrow it to a partition, an offset or a time.');
+    if (found.cursors.length > 1) return empty('No further records', 'The search has reached its end.');
+    if (linked().filter) return empty('No record matches', 'The search has read everything from its start, and no record contains this text.');
+    return empty('No records', linked().at || found.warnings.length ? 'There are none to show from this start.' : 'There are none yet, or all were deleted.');
   }
+
+  const results = () => table('Messages', found.messages, [
+    { title: 'Time', cell: (message) => button(time(Number(message.record.timestampMs)), () => setParameters({ record: address(message) }), { class: 'link' }) },
+    { title: 'Partition', class: 'number', cell: (message) => String(message.partition) },
+    { title: 'Offset', class: 'number', cell: (message) => message.record.offset },
+    ...(!open.message.value && found.messages.some((message) => deadLetterField(message, 'group')) ? DEAD_LETTER_COLUMNS : []),
+    { title: 'Key', class: 'code key', cell: (message) => line(message.record.key, decoding.of(message, 'key')) },
+    { title: 'Value', class: 'code rest', cell: (message) => line(message.record.value, decoding.of(message, 'value')) },
+  ], address);
+
+  const pager = () => !tails() && (found.cursors.length > 1 || found.end?.more) && [
+    button('Previous page', pages.previous, { disabled: found.cursors.length < 2 }),
+    button(found.end?.stoppedAfter ? 'Continue the search' : 'Next page', pages.next, { disabled: !found.end?.more }),
+  ];
 
   return () => [
     form(submit, [
       select('Start', values, 'from', STARTS),
-      values.from === 'offset' && input('Offset', values, 'offset', { type: 'number', min: 0, required: true }),
-      values.from === 'time' && input('Time', values, 'time', { type: 'datetime-local', step: 1, required: true }),
-      input('Partition', values, 'partition', { type: 'number', min: 0, placeholder: 'All' }),
+      values.from === 'offset' && numberInput('Offset', values, 'offset', { required: true }),
+      values.from === 'time' && timeInput(values),
+      numberInput('Partition', values, 'partition', { placeholder: 'All' }),
       input('Contains', values, 'filter', { type: 'search', maxlength: 200, placeholder: 'Text in key, value or header' }),
       select('Transactions', values, 'isolation', ISOLATIONS),
       h('button', { class: 'primary' }, values.from === 'tail' ? 'Start tail' : 'Search'),
-      task.busy && button('Stop', stop),
+      (task.busy || found.tailing) && button('Stop', pages.stop),
     ], { class: 'toolbar' }),
-    problem(task.error ?? decoding.task.error),
-    found.warning && notice(found.warning, 'warn'),
-    h('div', { class: ['browser', { split: found.selected }] }, [
-      card('Messages', results(), [muted(status()), task.busy && tails() && badge('live', 'good')]),
-      found.selected && details(found.selected, decoding.of.bind(null, found.selected), () => (found.selected = null)),
+    problem(typing.error ?? task.error ?? open.task.error ?? decoding.task.error),
+    found.warnings.map((warning) => notice(warning, 'warn')),
+    !tails() && found.end?.stoppedAfter && notice(`The search stopped after ${found.end.stoppedAfter}, with ${count(found.end.remaining, 'offset')} to go.`, 'warn'),
+    h('div', { class: ['browser', { split: open.message.value }] }, [
+      card('Messages', found.messages.length ? results() : nothing(), [
+        status(),
+        found.tailing && (task.error || found.end?.unread ? badge('interrupted', 'warn') : found.end && badge('live', 'good')),
+        pager(),
+      ]),
+      open.message.value && details(open.message.value, decoding.of.bind(null, open.message.value), () => setParameters({ record: '' })),
     ]),
   ];
 }

@@ -19,8 +19,8 @@ function role(cell, broker) {
   return cell.isr.includes(broker) ? 'follower' : 'behind';
 }
 
-/** @param {number} broker @param {() => Cell[]} cells */
-function strip(broker, cells) {
+/** @param {number} broker @param {() => Cell[]} cells @param {() => boolean} confirmed */
+function strip(broker, cells, confirmed) {
   const canvas = shallowRef(/** @type {HTMLCanvasElement | null} */ (null));
   const width = ref(0);
   const step = () => Math.max(3, Math.min(18, Math.floor(Math.sqrt((width.value * 60) / cells().length))));
@@ -45,8 +45,8 @@ function strip(broker, cells) {
   });
   /** @param {MouseEvent} event @returns {Cell | undefined} */
   const at = (event) => cells()[Math.floor(event.offsetY / step()) * perRow() + Math.min(perRow() - 1, Math.floor(event.offsetX / step()))];
-  const summary = () => count(cells().filter((cell) => cell.leader === broker).length, 'leader');
-  return () => h('div', { class: 'strip' }, [
+  const summary = () => (confirmed() ? count(cells().filter((cell) => cell.leader === broker).length, 'leader') : 'leaders unknown');
+  return () => h('div', { class: ['strip', { unconfirmed: !confirmed() }] }, [
     h('div', [h('strong', `Broker ${broker}`), h('br'), muted(summary())]),
     h('canvas', {
       ref: canvas,
@@ -65,14 +65,14 @@ function strip(broker, cells) {
   ]);
 }
 
-/** @param {() => Overview} cluster */
-export function partitionMap(cluster) {
+/** @param {() => Overview} cluster @param {() => boolean} confirmed whether its leaders are current */
+export function partitionMap(cluster, confirmed) {
   return part('map', () => {
     const cells = computed(() => cluster().topics.flatMap((topic) => topic.partitions.map(({ leader, replicas, isr }, partition) => ({ leader, replicas, isr, topic: topic.name, partition }))));
     return () => card(
       'Partitions by broker',
       cells.value.length
-        ? cluster().brokers.map(({ id }) => part(`broker ${id}`, () => strip(id, () => cells.value)))
+        ? cluster().brokers.map(({ id }) => part(`broker ${id}`, () => strip(id, () => cells.value, confirmed)))
         : empty('No partitions yet', 'Create a topic to see where its replicas are.'),
       [h('div', { class: 'legend' }, Object.entries(ROLES).map(([name, label]) => h('span', [h('i', { class: name }), label])))],
     );

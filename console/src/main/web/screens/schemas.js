@@ -3,10 +3,11 @@ import { h, shallowRef, watch } from '../lib/vue.js';
 import { call } from '../common/api.js';
 import { diff } from '../common/diff.js';
 import { count, indent, word } from '../common/format.js';
-import { filterBox, matchesFilter, usePagedTable } from '../common/list.js';
+import { filterBox, matchesFilter, noMatch, usePagedTable } from '../common/list.js';
 import { parameter } from '../common/route.js';
 import { usePoll, useTask } from '../common/state.js';
-import { card, empty, heading, link, loaded, loading, muted, problem, tiles } from '../common/ui.js';
+import { button, card, empty, heading, link, loaded, loading, muted, problem, tiles } from '../common/ui.js';
+import { changeLevel, describeSettings, level, registerSchema } from './schema-changes.js';
 
 /** @import {SchemaVersion} from '../common/model.js' */
 
@@ -28,12 +29,13 @@ async function versions(filter, signal) {
 
 export function schemasScreen() {
   const latest = usePoll((signal) => versions({ latestOnly: true }, signal), REFRESH_MS);
+  const settings = usePoll((signal) => describeSettings('', signal), REFRESH_MS);
   const paged = usePagedTable();
   /** @param {SchemaVersion[]} all */
   function list(all) {
     const shown = all.filter(({ subject }) => matchesFilter(subject));
-    if (!all.length) return empty('No schemas yet', 'A serializer registers one, and so does `lograft schema register SUBJECT FILE`.');
-    if (!shown.length) return empty('No subject matches', 'Change the filter.');
+    if (!all.length) return empty('No schemas yet', 'Register one here, with a serializer, or with `lograft schema register SUBJECT FILE`.');
+    if (!shown.length) return noMatch('subject');
     return paged('Subjects', shown, [
       { title: 'Subject', class: 'wrap', cell: ({ subject }) => link(subject, 'subject', { name: subject }) },
       { title: 'Latest version', class: 'number', cell: ({ version }) => String(version) },
@@ -41,7 +43,10 @@ export function schemasScreen() {
     ]);
   }
   return () => [
-    heading('Schemas', latest.data ? count(latest.data.length, 'subject') : 'Subjects'),
+    heading('Schemas', [latest.current ? count(latest.current.length, 'subject') : 'Subjects', settings.current && ` · default compatibility ${level(settings.current.effective)}`], [
+      button('Change compatibility', () => settings.current && changeLevel('', settings.current, settings.refresh), { disabled: !settings.current }),
+      button('Register schema', () => registerSchema('', undefined, latest.refresh), { class: 'primary' }),
+    ]),
     card('All subjects', loaded(latest, list), [filterBox('Filter subjects')]),
   ];
 }
@@ -67,7 +72,7 @@ export function subjectScreen() {
   const subject = parameter('name');
   const state = usePoll(async (signal) => ({
     all: await versions({ subject }, signal),
-    settings: /** @type {{effective: {compatibility: string, mode: string}}} */ (await call('SchemaService/DescribeSchemaSettings', { subject }, signal)).effective,
+    settings: await describeSettings(subject, signal),
   }), REFRESH_MS);
   const paged = usePagedTable();
   const task = useTask();
@@ -87,9 +92,12 @@ export function subjectScreen() {
     && link(`Compare with ${selected()}`, 'subject', { name: subject, version: Math.max(version, selected()), base: Math.min(version, selected()) });
 
   return () => [
-    heading(subject, link('All subjects', 'schemas')),
+    heading(subject, link('All subjects', 'schemas'), [
+      button('Change compatibility', () => state.current && changeLevel(subject, state.current.settings, state.refresh), { disabled: !state.current }),
+      button('Register version', () => registerSchema(subject, texts.value[0]?.registered.schema, state.refresh), { class: 'primary', disabled: !texts.value[0] }),
+    ]),
     loaded(state, ({ all, settings }) => [
-      tiles([['Versions', String(all.length)], ['Compatibility', word(settings.compatibility, 'SCHEMA_COMPATIBILITY_')], ['Mode', word(settings.mode, 'SCHEMA_MODE_')]]),
+      tiles([['Versions', String(all.length)], ['Compatibility', level(settings.effective)], ['Mode', word(settings.effective.mode, 'SCHEMA_MODE_')]]),
       problem(task.error),
       texts.value[0] ? schemaCard(texts.value[0], texts.value[1]) : task.busy && loading(),
       card('Versions', paged('Versions', [...all].reverse(), [

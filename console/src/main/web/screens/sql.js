@@ -1,33 +1,56 @@
-import { h, ref, shallowRef, triggerRef, watch } from '../lib/vue.js';
-import { stream } from '../common/api.js';
+import { h, ref, shallowRef, watch } from '../lib/vue.js';
+import { holdConnection, stream } from '../common/api.js';
 import { confirmChange } from '../common/dialog.js';
-import { count } from '../common/format.js';
 import { parameter, setParameters } from '../common/route.js';
-import { part, usePoll, useTask } from '../common/state.js';
-import { badge, button, card, empty, heading, loaded, loading, muted, notice, problem, table } from '../common/ui.js';
+import { part, session, usePoll, useTask } from '../common/state.js';
+import { badge, button, card, dangerButton, empty, heading, loaded, loading, muted, problem, table } from '../common/ui.js';
 import { sqlEditor } from './sql-editor.js';
+import { columnsOf, useResults } from './sql-results.js';
 
-/** @import {Row, SqlLine} from '../common/model.js' */
+/** @import {Row, SqlLine, SqlSession} from '../common/model.js' */
+/** @typedef {{text: string, link: string, settings: SqlSession | null}} Draft `link` is the parameter that the text began as */
 
-const ROWS_MAX = 500;
-const RENDER_MS = 250;
-const NOTES_MAX = 20;
-const CELL_LENGTH_MAX = 2_000;
-const DESTRUCTIVE = /\b(drop|terminate|delete|truncate|overwrite|or\s+replace)\b/i;
+const QUOTED = /'[^']*'|`[^`]*`|"[^"]*"|--.*|\/\*[^]*?\*\//g;
+const DESTRUCTIVE = /\b(drop|terminate|delete|truncate(?!\s*\()|overwrite|or\s+replace)\b/gi;
 
-/** @param {unknown} value */
-function cell(value) {
-  if (value === null || value === undefined) return muted('null');
-  const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
-  return text.length > CELL_LENGTH_MAX ? `${text.slice(0, CELL_LENGTH_MAX)}…` : text;
+/** @type {Record<string, string>} */
+const EFFECTS = {
+  DROP: 'DROP removes an object.',
+  TERMINATE: 'TERMINATE stops a query, which cannot be resumed.',
+  DELETE: 'DELETE deletes records, or a whole topic.',
+  TRUNCATE: 'TRUNCATE deletes all rows.',
+  OVERWRITE: 'OVERWRITE replaces the existing rows.',
+  OR: 'OR REPLACE replaces an object and its query.',
+};
+
+/** @param {string} sql */
+const dangers = (sql) => [...new Set(sql.replace(QUOTED, ' ').match(DESTRUCTIVE)?.map((found) => EFFECTS[found.toUpperCase().split(/\s/)[0]]))];
+
+/** What this tab's user has typed and set. It may hold passwords, so it ends with the tab or at a logout. */
+function useDraft() {
+  const key = `lograft.sql.${session.value?.user}`;
+  /** @type {Draft} */
+  const stored = JSON.parse(sessionStorage.getItem(key) ?? 'null') ?? { text: 'SHOW TOPICS;', link: '', settings: null };
+  const draft = shallowRef(stored);
+  /** @param {Partial<Draft>} changes */
+  function change(changes) {
+    draft.value = { ...draft.value, ...changes };
+    try {
+      sessionStorage.setItem(key, JSON.stringify(draft.value));
+    } catch {
+      // It is too large to keep, and an older one must not return in its place.
+      sessionStorage.removeItem(key);
+    }
+  }
+  return { draft, change };
 }
 
-/** @param {string[]} names @param {Row[]} rows */
-const columnsOf = (names, rows) => names.map((name) => ({
-  title: name,
-  class: typeof rows[0]?.[name] === 'number' ? 'code number' : 'code',
-  cell: (/** @type {Row} */ row) => cell(row[name]),
-}));
+/** @param {SqlSession | null} settings */
+const inForce = (settings) => [
+  ...Object.entries(settings?.properties ?? {}).map(([name, value]) => `SET '${name}' = '${value}'`),
+  ...Object.entries(settings?.variables ?? {}).map(([name, value]) => `DEFINE ${name} = '${value}'`),
+  ...(settings?.setup ?? []),
+];
 
 /** The result of a short statement. @param {string} sql @param {AbortSignal} [signal] */
 async function rowsOf(sql, signal) {
@@ -52,70 +75,60 @@ function queryList(rows, onChanged) {
   });
   return table('Running queries', rows, [
     ...columnsOf(Object.keys(rows[0]), rows).map((column) => (/^(statement|error)$/.test(column.title) ? { ...column, class: 'code wrap' } : column)),
-    { title: 'Actions', class: 'number', cell: (row) => button('Terminate', () => terminate(String(Object.values(row)[0]))) },
+    { title: 'Actions', class: 'controls', cell: (row) => dangerButton('Terminate', () => terminate(String(Object.values(row)[0]))) },
   ]);
 }
 
 export function sqlScreen() {
-  // A link only fills the editor: it must not run anything.
-  let text = parameter('sql') || 'SHOW TOPICS;';
+  const { draft, change } = useDraft();
   const links = ref(0);
-  watch(() => parameter('sql'), (linked) => {
-    if (linked && linked !== text) {
-      text = linked;
+  // A link only fills the editor: it must not run anything.
+  watch(() => parameter('sql'), (link) => {
+    if (link && link !== draft.value.link) {
+      change({ text: link, link });
       links.value++;
     }
-  });
-  /** @type {unknown} */
-  let session = null;
-  const result = { columns: /** @type {string[]} */ ([]), rows: /** @type {Row[]} */ ([]), notes: /** @type {string[]} */ ([]), total: 0, push: false };
-  // A fast query must not render the table for every chunk.
-  const rendered = shallowRef(result);
-  let renderTimer = 0;
-  function render() {
-    renderTimer = 0;
-    triggerRef(rendered);
-  }
+  }, { immediate: true });
+  const results = useResults();
   const task = useTask();
+  const stopped = ref(false);
   const queries = usePoll((signal) => rowsOf('SHOW QUERIES', signal), 5_000);
 
   /** @param {SqlLine[]} lines */
   function take(lines) {
-    let rows = [...result.rows];
-    for (const line of lines) {
-      if (line.columns) {
-        rows = [];
-        Object.assign(result, { columns: line.columns.map((column) => column.name), total: 0, push: Boolean(line.push) });
-      }
-      const row = line.row ?? (line.deleted && { ...line.deleted, $deleted: true });
-      if (row) {
-        result.total++;
-        if (result.push || rows.length < ROWS_MAX) rows.push(row);
-      }
-      const note = line.message ?? line.warning;
-      if (note) result.notes = [...result.notes, note].slice(-NOTES_MAX);
-      session = line.session ?? session;
-    }
-    result.rows = rows.slice(-ROWS_MAX);
-    if (lines.length) renderTimer ||= setTimeout(render, RENDER_MS);
+    results.take(lines);
+    lines.forEach((line) => line.session && change({ settings: line.session }));
   }
+
+  /** Ends when the running statement has given up its connection. */
+  let running = Promise.resolve();
 
   /** @param {string} sql */
   function start(sql) {
-    Object.assign(result, { columns: [], rows: [], notes: [], total: 0, push: false });
-    render();
-    void task.run((signal) => stream('sql', { method: 'POST', body: { sql, session }, signal }, take)).then(queries.refresh);
+    results.clear();
+    stopped.value = false;
+    const previous = running;
+    running = task.run(async (signal) => {
+      await previous;
+      await holdConnection(() => stream('sql', { method: 'POST', body: { sql, session: draft.value.settings }, signal }, take));
+    }).then(queries.refresh);
+  }
+
+  function stop() {
+    task.cancel();
+    stopped.value = true;
   }
 
   function run() {
-    const sql = text;
+    const sql = draft.value.text;
     // Statements that create something may hold passwords, which must stay out of the browser's history.
-    setParameters({ sql: /\b(create|set)\b/i.test(sql) ? '' : sql });
-    const risky = DESTRUCTIVE.exec(sql);
-    if (!risky) return start(sql);
+    const link = /\b(create|set|define)\b/i.test(sql) ? '' : sql;
+    change({ link });
+    setParameters({ sql: link });
+    if (!dangers(sql).length) return start(sql);
     confirmChange({
       title: 'Run these statements?',
-      text: `They contain ${risky[0].toUpperCase()}, which may delete data or stop a query.`,
+      text: dangers(sql).join(' '),
       action: 'Run',
       async submit() {
         start(sql);
@@ -124,27 +137,29 @@ export function sqlScreen() {
     });
   }
 
-  function results() {
-    if (rendered.value.columns.length) {
-      const change = { title: 'Change', cell: (/** @type {Row} */ row) => (row.$deleted ? badge('deleted', 'warn') : badge('row', 'plain')) };
-      const columns = [...(result.rows.some((row) => row.$deleted) ? [change] : []), ...columnsOf(result.columns, result.rows)];
-      return h('div', { class: 'results' }, [table('Results', result.push ? [...result.rows].reverse() : result.rows, columns)]);
-    }
+  function nothing() {
     if (task.busy) return loading('Running');
-    return !task.error && !result.notes.length && empty('No results yet', 'Write a statement, such as `SELECT * FROM orders LIMIT 10`, and run it.');
+    return !task.error && !stopped.value && empty('No results yet', 'Write a statement, such as `SELECT * FROM orders LIMIT 10`, and run it.');
   }
 
-  const shown = () => (result.total > ROWS_MAX ? `, the ${result.push ? 'newest' : 'first'} ${ROWS_MAX} shown` : '');
+  function settings() {
+    const statements = inForce(draft.value.settings);
+    return card('Settings in force', statements.length ? h('pre', { tabindex: 0 }, statements.join('\n')) : muted("The server's defaults, which SHOW PROPERTIES lists."), [
+      statements.length > 0 && button('Restore the defaults', () => change({ settings: null })),
+    ]);
+  }
+
   const workspace = () => [
-    card('Editor', part(`editor ${links.value}`, () => sqlEditor(text, (changed) => (text = changed), run)), [
+    card('Editor', part(`editor ${links.value}`, () => sqlEditor(draft.value.text, (text) => change({ text }), run)), [
       muted('Ctrl+Enter runs'),
-      task.busy && button('Stop', task.cancel),
+      task.busy && button('Stop', stop),
       button('Run', run, { class: 'primary' }),
     ]),
-    card('Results', [problem(task.error), result.notes.map((note) => notice(note, 'plain')), results()], [
-      result.columns.length > 0 && muted(count(result.total, 'row') + shown()),
-      task.busy && badge(result.push ? 'live' : 'running', 'good'),
+    card('Results', [problem(task.error), results.render() ?? nothing()], [
+      task.busy && badge(results.isPush() ? 'live' : 'running', 'good'),
+      stopped.value && badge('stopped before the end', 'warn'),
     ]),
+    settings(),
     card('Running queries', loaded(queries, (rows) => queryList(rows, queries.refresh))),
   ];
   return () => [

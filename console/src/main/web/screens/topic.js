@@ -1,16 +1,17 @@
 import { reactive } from '../lib/vue.js';
 import { ApiError, call, request } from '../common/api.js';
 import { confirmChange, openDialog } from '../common/dialog.js';
-import { input, pairs, textarea } from '../common/form.js';
+import { input, numberInput, textarea } from '../common/form.js';
 import { count, number, toBase64 } from '../common/format.js';
 import { usePagedTable } from '../common/list.js';
+import { headers, whole } from '../common/parse.js';
 import { href, parameter } from '../common/route.js';
 import { part, usePoll } from '../common/state.js';
-import { button, card, empty, heading, loaded, tabs } from '../common/ui.js';
+import { button, card, dangerButton, empty, heading, loaded, notice, tabs } from '../common/ui.js';
 import { messageBrowser } from './messages.js';
 import { topicSettings } from './topic-settings.js';
 import { topicStorage } from './topic-storage.js';
-import { replicationBadge } from './topics.js';
+import { isInternal, replicationBadge } from './topics.js';
 
 /** @import {TopicDetail} from '../common/model.js' */
 
@@ -23,15 +24,15 @@ function produce(topic, onProduced) {
       input('Key', values, 'key', { placeholder: 'None' }),
       textarea('Value', values, 'value', { rows: 7 }),
       textarea('Headers, one per line', values, 'headers', { rows: 2, placeholder: 'name=value' }),
-      input('Partition', values, 'partition', { type: 'number', min: 0, placeholder: 'By key' }),
+      numberInput('Partition', values, 'partition', { placeholder: 'By key' }),
     ],
     action: () => 'Produce',
     async submit() {
       const record = {
         key: values.key ? toBase64(values.key) : undefined,
         value: toBase64(values.value),
-        headers: pairs(values.headers).map(([name, value]) => ({ name, value: toBase64(value) })),
-        partition: values.partition ? Number(values.partition) : undefined,
+        headers: headers(values.headers).map(([name, value]) => ({ name, value: toBase64(value) })),
+        partition: whole('Partition', values.partition, 0),
       };
       /** @type {{statuses: {error?: {message: string}, partition: number, offset: string}[]}} */
       const { statuses: [status] } = await call('MessagingService/Publish', { topic, records: [record] });
@@ -46,7 +47,7 @@ function produce(topic, onProduced) {
 function deleteTopic(name) {
   confirmChange({
     title: 'Delete the topic?',
-    text: 'All its records are deleted. This cannot be undone.',
+    text: `All records of ${name} are deleted, also those in tiered storage.`,
     action: 'Delete',
     name,
     async submit() {
@@ -55,6 +56,18 @@ function deleteTopic(name) {
       return `Deleted the topic ${name}`;
     },
   });
+}
+
+/** Compaction and transactions leave offsets without records, so the offsets give only an upper bound. @param {TopicDetail} topic */
+function summary({ partitions }) {
+  const offsets = partitions.flatMap(({ startOffset, endOffset }) => (startOffset === null || endOffset === null ? [] : [endOffset - startOffset]));
+  const complete = offsets.length === partitions.length;
+  const total = offsets.reduce((sum, each) => sum + each, 0);
+  return [
+    `${count(partitions.length, 'partition')} · `,
+    complete ? `${total ? 'at most ' : ''}${count(total, 'record')} ` : 'an unknown number of records ',
+    replicationBadge(partitions, complete),
+  ];
 }
 
 export function topicScreen() {
@@ -69,23 +82,18 @@ export function topicScreen() {
     { title: 'Leader', cell: (each) => (each.leader < 0 ? 'none' : String(each.leader)) },
     { title: 'Replicas', cell: (each) => each.replicas.join(', ') },
     { title: 'ISR', cell: (each) => each.isr.join(', ') },
-    { title: 'State', cell: (each) => replicationBadge([each]) },
+    { title: 'State', cell: (each) => replicationBadge([each], detail.current !== null && each.endOffset !== null) },
     { title: 'Start offset', class: 'number', cell: (each) => number(each.startOffset) },
     { title: 'End offset', class: 'number', cell: (each) => number(each.endOffset) },
   ]);
-  /** @param {TopicDetail} topic */
-  const summary = (topic) => [
-    `${count(topic.partitions.length, 'partition')} · `,
-    `about ${count(topic.partitions.reduce((sum, each) => sum + (each.endOffset ?? 0) - (each.startOffset ?? 0), 0), 'record')} `,
-    replicationBadge(topic.partitions),
-  ];
   return () => {
     if (detail.error?.code === 'UNKNOWN_TOPIC') return [heading(name, 'Topic'), empty('This topic does not exist', detail.error.message)];
     return [
-      heading(name || 'Topic', detail.data ? summary(detail.data) : 'Topic', [
-        button('Delete topic', () => deleteTopic(name)),
+      heading(name || 'Topic', detail.current ? summary(detail.current) : 'Topic', isInternal(name) ? [] : [
+        dangerButton('Delete topic', () => deleteTopic(name)),
         button('Produce record', () => produce(name, () => changes.produced++), { class: 'primary' }),
       ]),
+      isInternal(name) && notice('This topic holds internal state, so the console neither deletes it nor produces to it.', 'plain'),
       tabs('topic', { name }, ['Messages', 'Partitions', 'Storage', 'Settings'], tab()),
       tab() === 'messages' && part('messages', () => messageBrowser(name, () => changes.produced)),
       tab() === 'partitions' && card('Partitions', loaded(detail, partitions)),

@@ -1,0 +1,97 @@
+// The pages of a search, and the tail of a topic. The node bounds each request, and says where the next one begins.
+import { onUnmounted, shallowReactive } from '../lib/vue.js';
+import { stream } from '../common/api.js';
+import { useTask } from '../common/state.js';
+
+/** @import {Query} from '../common/api.js' */
+/** @import {Message, SearchEnd, SearchLine} from '../common/model.js' */
+
+const LIMIT = 100;
+const TAIL_MS = 1_000;
+const PAGES_MAX = 1_000;
+const WARNINGS_MAX = 10;
+
+/** @param {Query} query @param {string | null} next @param {AbortSignal} signal @param {(scanned: number) => void} [onProgress] */
+export async function readPage(query, next, signal, onProgress) {
+  const page = { messages: /** @type {Message[]} */ ([]), warnings: /** @type {string[]} */ ([]), end: /** @type {SearchEnd | null} */ (null) };
+  await stream('records', { method: 'POST', query: { limit: LIMIT, ...query }, body: { next }, signal }, (/** @type {SearchLine[]} */ lines) => {
+    for (const line of lines) {
+      if ('record' in line) page.messages.push(line);
+      if ('warning' in line && page.warnings.length < WARNINGS_MAX) page.warnings.push(line.warning);
+      if ('progress' in line) onProgress?.(line.progress.scanned);
+      if ('done' in line) page.end = line.done;
+    }
+  });
+  return page;
+}
+
+export function useSearch() {
+  const task = useTask();
+  const found = shallowReactive({
+    messages: /** @type {Message[]} */ ([]),
+    warnings: /** @type {string[]} */ ([]),
+    end: /** @type {SearchEnd | null} */ (null),
+    /** Where the pages up to the shown one began. */
+    cursors: /** @type {(string | null)[]} */ ([]),
+    scanned: 0,
+    passedOver: 0,
+    tailing: false,
+  });
+  /** @type {Query} */
+  let query = {};
+  let timer = 0;
+
+  function stop() {
+    clearTimeout(timer);
+    task.cancel();
+    found.tailing = false;
+  }
+  onUnmounted(stop);
+
+  /** @param {(string | null)[]} cursors */
+  function reset(cursors) {
+    stop();
+    task.error = null;
+    Object.assign(found, { messages: [], warnings: [], end: null, cursors: cursors.slice(-PAGES_MAX), scanned: 0, passedOver: 0 });
+  }
+
+  /** @param {(string | null)[]} cursors */
+  function turn(cursors) {
+    reset(cursors);
+    void task.run(async (signal) => {
+      const page = await readPage(query, cursors.at(-1) ?? null, signal, (scanned) => (found.scanned = scanned));
+      Object.assign(found, page, { scanned: page.end?.scanned });
+    });
+  }
+
+  /** Short requests, because a browser has only six connections to a node for all its tabs. After a failure it goes on where it was. */
+  async function follow() {
+    /** @type {AbortSignal | undefined} */
+    let own;
+    await task.run(async (signal) => {
+      own = signal;
+      const { messages, warnings, end } = await readPage({ ...query, from: 'new' }, found.end?.next ?? null, signal);
+      if (messages.length) found.messages = [...messages, ...found.messages].slice(0, LIMIT);
+      Object.assign(found, { warnings, end, scanned: found.scanned + (end?.scanned ?? 0), passedOver: found.passedOver + (end?.remaining ?? 0) });
+    }, true);
+    if (own?.aborted) return;
+    found.tailing = task.error?.code !== 'NOT_ALLOWED';
+    if (found.tailing) timer = setTimeout(follow, TAIL_MS);
+  }
+
+  return {
+    task,
+    found,
+    stop,
+    /** @param {Query} wanted */
+    start(wanted) {
+      query = wanted;
+      if (wanted.from !== 'tail') return turn([null]);
+      reset([]);
+      found.tailing = true;
+      void follow();
+    },
+    next: () => turn([...found.cursors, found.end?.next ?? null]),
+    previous: () => turn(found.cursors.slice(0, -1)),
+  };
+}

@@ -7,10 +7,11 @@ process.env.LOGRAFT_JVM_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:ThreadPriorityPoli
 export default defineConfig({
   testDir: 'src/test/browser',
   outputDir: 'target/browser',
+  projects: [{ name: 'quick', testIgnore: 'slow/**' }, { name: 'slow', testMatch: 'slow/*.spec.js' }],
   workers: 1,
   reporter: 'list',
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: 60_000 },
-  use: { launchOptions: BROWSER, viewport: { width: 1360, height: 860 }, ignoreHTTPSErrors: true, actionTimeout: 60_000 },
+  use: { launchOptions: BROWSER, viewport: { width: 1360, height: 860 }, timezoneId: 'Asia/Tokyo', ignoreHTTPSErrors: true, actionTimeout: 60_000 },
 });

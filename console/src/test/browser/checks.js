@@ -15,7 +15,7 @@ export const test = base.extend({
 });
 
 /** Checked after a file's last test, because a failed test restarts the cluster. */
-export const seriousViolations = [];
+const seriousViolations = [];
 
 /** Runs axe on the page as it is, and leaves a screenshot in target/screenshots. */
 export async function review(page, name) {
@@ -25,6 +25,20 @@ export async function review(page, name) {
   seriousViolations.push(...serious.map(({ id, nodes }) => `${name}: ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`));
 }
 
+/** Starts the cluster before a file's tests, and removes it after them. */
+export function withCluster(cluster, ...flags) {
+  test.beforeAll(async () => {
+    test.setTimeout(420_000);
+    await cluster.up(...flags);
+  });
+  test.afterAll(async () => {
+    await cluster.wipe();
+    expect(seriousViolations.splice(0)).toEqual([]);
+  });
+}
+
+export const times = (length, make) => Array.from({ length }, (_, index) => make(index));
+export const choose = (scope, label, option) => scope.getByLabel(label, { exact: true }).selectOption(option);
 export const click = (scope, name) => scope.getByRole('button', { name, exact: true }).click();
 export const fill = (scope, label, text) => scope.getByLabel(label, { exact: true }).fill(text);
 export const rows = (scope, name) => scope.getByRole('table', { name, exact: true }).locator('tbody tr');

@@ -1,23 +1,17 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from '@playwright/test';
-import { click, fill, review, rows, seriousViolations, test } from './checks.js';
-import { Cluster, ROOT } from './cluster.js';
+import { click, fill, review, rows, test, withCluster } from './checks.js';
+import { Cluster, FIRST_PORT, ROOT } from './cluster.js';
 
 const HTML = '<img src=x onerror=alert(1)><script>alert(2)</script>';
-let cluster;
+const cluster = new Cluster(FIRST_PORT);
+
+withCluster(cluster, '--with', 'sql,connect', '--tiered');
 
 test.beforeAll(async () => {
-  test.setTimeout(420_000);
-  cluster = new Cluster(10_600);
-  await cluster.up('--with', 'sql,connect', '--tiered');
   await cluster.run(['topic', 'create', 'flights', '--partitions', '12', '--config', 'remote.storage.enable=true']);
   await cluster.run(['produce', 'flights'], readFileSync(join(ROOT, 'testdata/flights.jsonl')));
-});
-
-test.afterAll(async () => {
-  await cluster.wipe();
-  expect(seriousViolations.splice(0)).toEqual([]);
 });
 
 test('a topic is created, written, tailed, configured and deleted, and HTML stays text', async ({ page }) => {
@@ -51,6 +45,7 @@ test('a topic is created, written, tailed, configured and deleted, and HTML stay
   await page.getByRole('link', { name: 'Settings' }).click();
   await click(page, 'Edit retention.ms');
   await fill(dialog, 'Value', '3600000');
+  await fill(dialog, 'Type orders to confirm', 'orders');
   await click(dialog, 'Save');
   await expect(rows(page, 'Settings').filter({ hasText: /^retention\.ms/ })).toContainText('3600000');
   await review(page, 'settings');
@@ -136,8 +131,36 @@ test('a queue shows its waiting, in-flight and dead records', async ({ page }) =
   await cluster.run(['consume', 'jobs', '--queue', 'mailer', '--max-messages', '1']);
   await page.goto(`${cluster.url}#/groups`);
   await page.getByRole('link', { name: 'mailer' }).click();
-  await expect(rows(page, 'Partitions').getByRole('cell')).toHaveText(['jobs', '0', '1', '2', '0', '0', '0']);
+  await expect(rows(page, 'Partitions').getByRole('cell')).toHaveText(['jobs', '0', '1', '2', '0', '0', '0', '0', '0']);
   await review(page, 'queue');
+});
+
+test('dead letters are inspected and redriven once, and a reset says that it repeats accepted records', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await cluster.run(['queue', 'config', 'example-workers', '--dead-letter-topic', 'dead-jobs']);
+  await cluster.example('WorkInQueue');
+  await page.goto(`${cluster.url}#/group?name=example-workers`);
+  await expect(page.getByRole('columnheader', { name: /^(Dead-lettered|Discarded)$/ })).toHaveCount(2);
+  await expect(rows(page, 'Partitions').getByRole('cell')).toHaveText(['example-jobs', '0', '3', '0', '0', '0', '0', '1', '0']);
+  await click(page, 'Reset offsets');
+  await click(dialog, 'Preview');
+  await expect(dialog).toContainText('even those that workers have accepted');
+  await click(dialog, 'Cancel');
+
+  await page.getByRole('link', { name: 'Dead letters' }).click();
+  await expect(rows(page, 'Messages')).toHaveText([/example-workers.*example-jobs-0 at 1.*broken/]);
+  await review(page, 'dead-letters');
+  await click(page, 'Redrive');
+  await click(dialog, 'Preview');
+  await expect(dialog).toContainText('This appends 1 dead letter');
+  await review(page, 'redrive');
+  await click(dialog, 'Redrive');
+  await expect(page.getByText('The last redrive returned 1 dead letter')).toBeVisible();
+  await click(page, 'Redrive');
+  await click(dialog, 'Preview');
+  await expect(dialog).toContainText('No dead letter waits');
+  await page.goto(`${cluster.url}#/topic?name=example-jobs&from=earliest`);
+  await expect(rows(page, 'Messages')).toContainText(['easy', 'broken', 'flaky', 'broken']);
 });
 
 test('a query streams its rows, and is terminated from the list', async ({ page }) => {
@@ -165,11 +188,11 @@ test('a connector is validated, shows the root cause of its failure, and is rest
   await page.goto(`${cluster.url}#/connectors`);
   await click(page, 'Create connector');
   await fill(dialog, 'Name', 'export');
-  await dialog.getByLabel('Class').selectOption('FileStreamSinkConnector');
+  await dialog.getByLabel('Class', { exact: true }).selectOption('FileStreamSinkConnector');
   await click(dialog, 'Validate and create');
   await expect(dialog).toContainText('topics.regex');
   await review(page, 'connector-create');
-  await fill(dialog, 'Settings, one per line', `topics=flights\nfile=${file}\nvalue.converter=org.apache.kafka.connect.storage.StringConverter`);
+  await fill(dialog, 'Settings, one per line or as JSON', `topics=flights\nfile=${file}\nvalue.converter=org.apache.kafka.connect.storage.StringConverter`);
   await click(dialog, 'Validate and create');
   await expect(rows(page, 'Connectors')).toContainText([/failed.*NoSuchFileException.*api\.key=\*{8}/]);
   await review(page, 'connectors');
@@ -181,14 +204,14 @@ test('a connector is validated, shows the root cause of its failure, and is rest
 
 test('a link is created, paused, promoted and deleted', async ({ page }) => {
   const dialog = page.getByRole('dialog');
-  const source = new Cluster(10_700);
+  const source = new Cluster(FIRST_PORT + 100);
   try {
     await source.up('--nodes', '1');
     await source.run(['topic', 'create', 'mirrored']);
     await page.goto(`${cluster.url}#/links`);
     await click(page, 'Create link');
     await fill(dialog, 'Name', 'old');
-    await fill(dialog, 'Brokers of the source', '127.0.0.1:10700');
+    await fill(dialog, 'Brokers of the source', `127.0.0.1:${source.basePort}`);
     await click(dialog, 'Create');
     await rows(page, 'Links').getByRole('link', { name: 'old' }).click();
     await expect(rows(page, 'Topics')).toContainText([/mirrored.*mirroring/]);
@@ -216,7 +239,7 @@ test('a killed node goes and returns', async ({ page }) => {
     await expect(health).toContainText('The cluster is healthy');
     await expect(page.getByRole('region', { name: 'Records per second' })).toContainText(/Produced ([1-9]\d\d|[\d.]+K)/);
     await review(page, 'overview');
-    process.kill((await cluster.json('status')).nodes[2].pid, 'SIGKILL');
+    await cluster.kill(3);
     await expect(health).toContainText('The cluster is degraded');
     await expect(page.getByRole('img', { name: 'Partitions on broker 3: 0 leaders' })).toBeVisible();
     await expect(rows(page, 'Brokers').last()).toContainText('out of service');

@@ -175,3 +175,22 @@ test("a redrive needs the user's own right to write", async ({ request }) => {
   await expect(await post('ops', 'SecurityService/CreateAcls', { acls: [allow('WRITE', 'TOPIC', 'jobs')] })).toBeOK();
   await expect.poll(async () => (await post('carol', 'queue/redrive?name=mailer')).json()).toMatchObject({ returned: 1 });
 });
+
+// Last in its file, because it deletes ops.
+test('the last administrator cannot delete itself', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  const remove = async (name) => {
+    await click(page, `Delete ${name}`);
+    await fill(dialog, `Type ${name} to confirm`, name);
+    await click(dialog, 'Delete');
+  };
+  await page.goto(`${cluster.url}#/access`);
+  await logIn(page, 'admin', readFileSync(cluster.file('admin.password'), 'utf8'));
+  await remove('ops');
+  await expect(page.getByText('Deleted the user ops')).toBeVisible();
+  await remove('admin');
+  await expect(dialog.getByRole('alert')).toContainText('create another administrator first');
+  await expect(dialog).toContainText('This is your own login');
+  await page.reload();
+  await expect(rows(page, 'Users').filter({ hasText: 'admin' })).toBeVisible();
+});

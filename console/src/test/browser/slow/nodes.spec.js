@@ -50,3 +50,20 @@ test("a killed node's overview withdraws its verdict, and leads to another node"
   await page.getByRole('link', { name: 'Try the console of node 2' }).click();
   await expect(page.getByText(/^Node 2 · version/)).toBeVisible();
 });
+
+test("affected partitions name the users' topics before internal ones", async ({ page }) => {
+  await cluster.createTopic('zebras', 1, {}, 3);
+  await page.goto(cluster.url);
+  await cluster.kill(3);
+  await expect(health(page).getByRole('listitem').filter({ hasText: 'replicas that are missing or behind' })).toContainText('(zebras-0, __consumer_offsets-');
+});
+
+test('the last of three nodes calls no broker in service', async ({ page }) => {
+  await page.goto(cluster.url);
+  await cluster.kill(2, 3);
+  await expect(health(page)).toContainText('The cluster is critical');
+  await expect(rows(page, 'Brokers').getByRole('cell', { name: 'unknown' })).toHaveCount(6);
+  await expect(page.getByRole('definition').first()).toHaveText('unknown');
+  await expect(page.getByRole('img', { name: 'Partitions on broker 2: leaders unknown' })).toBeVisible();
+  await review(page, 'overview-no-quorum');
+});

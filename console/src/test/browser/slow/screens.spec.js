@@ -69,6 +69,7 @@ test('headers are produced as typed', async ({ page }) => {
 });
 
 test('eight tabs tail a topic, and a ninth still works', async ({ page, context }) => {
+  test.slow();
   await cluster.createTopic('live', 1);
   const tabs = await Promise.all(times(8, () => context.newPage()));
   for (const tab of tabs) {

@@ -7,7 +7,7 @@ export interface Finding { severity: string; what: string; next: string }
 export interface Overview {
   clusterId: string;
   controller: number;
-  health: { verdict: string; findings: Finding[] } | null;
+  health: { verdict: string; safeToRestart: boolean; findings: Finding[] } | null;
   quorum: { leader: number; term: number; voters: { id: number; lag: number; silentMs: number }[] } | null;
   brokers: Broker[];
   topics: Topic[];
@@ -51,7 +51,7 @@ export interface QueueRow {
   discarded: number;
 }
 export interface Redriven { topic: string; returned: number; skipped: number; more: boolean; warnings: string[] }
-export interface Diagnosis { lag: number | null; behind: boolean; summary: string; causes: { cause: string; evidence: string }[]; unchecked: string[] }
+export interface Diagnosis { lag: number | null; behind: boolean | null; summary: string; causes: { cause: string; evidence: string }[]; unchecked: string[] }
 export interface Move { topic: string; partition: number; committed: number | null; offset: number; lag: number }
 
 export interface Mirror { name: string; state: string; lagRecords: string; lagMs: string; problem: string; partitions: { sourceEndOffset: string; lagUnknown?: boolean }[] }

@@ -23,6 +23,7 @@ function health({ health: found }) {
       ? h('ul', found.findings.map((finding) =>
           h('li', [badge(finding.severity, TONES[finding.severity]), h('div', [finding.what, h('br'), muted('Next: '), h('code', finding.next)])])))
       : found.verdict === 'healthy' && h('p', 'Every broker is in service, and every replica is in sync.'),
+    found.verdict !== 'healthy' && h('p', found.safeToRestart ? 'It is safe to restart a node.' : 'It is not safe to restart a node.'),
   ]);
 }
 

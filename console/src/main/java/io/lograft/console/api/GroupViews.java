@@ -222,10 +222,6 @@ final class GroupViews {
     }
 
     private static @Nullable Long lag(GroupPartition position) {
-        if (position.lag().isPresent()) {
-            return position.lag().getAsLong();
-        }
-        boolean isEmpty = Long.valueOf(position.logStart()).equals(position.logEnd());
-        return isEmpty ? 0L : null;
+        return position.isLagUnknown() ? null : position.lag().orElse(0);
     }
 }

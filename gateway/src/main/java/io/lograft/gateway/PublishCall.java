@@ -215,7 +215,10 @@ final class PublishCall implements TopicDirectory.Found {
                         ? new LograftException(
                                 ErrorCode.NOT_READY, why + "follow its error's advice for the whole request")
                         : new LograftException(
-                                ErrorCode.INVALID_REQUEST, why + "send the others without it, with another producer"));
+                                ErrorCode.INVALID_REQUEST,
+                                why
+                                        + "send the others without it, with another producer, unless an earlier attempt of this"
+                                        + " request had an unknown outcome: then they may be in the log already"));
     }
 
     private void expire() {

@@ -37,7 +37,7 @@ final class ReserveState {
                         known.getDigests(index) == sent.getDigest() ? TransactionResponses.DONE : used(sent));
             }
             if (kept == REQUESTS_KEPT && precedes(sent.getPosition(), known.getPositions(0))) {
-                return Decision.noChange(used(sent));
+                return Decision.noChange(outdated(sent));
             }
             int first = Math.max(0, kept + 1 - REQUESTS_KEPT);
             next.addAllPositions(known.getPositionsList().subList(first, kept))
@@ -57,8 +57,18 @@ final class ReserveState {
     private static TransactionResponse used(StateReservation sent) {
         return TransactionResponses.refused(
                 ErrorCode.OUT_OF_ORDER_SEQUENCE,
-                "the state of producer " + sent.getProducerId() + " after " + sent.getPosition()
-                        + " records was already used, so this attempt wrote nothing; repeat the producer's latest"
-                        + " request to get the next state, or open another producer");
+                name(sent) + " was already used for other records, so nothing of this request was written; repeat that"
+                        + " request to get the next state, or if it has failed permanently, open another producer");
+    }
+
+    private static TransactionResponse outdated(StateReservation sent) {
+        return TransactionResponses.refused(
+                ErrorCode.DUPLICATE_SEQUENCE,
+                name(sent) + " is an old one, so this attempt wrote nothing; if this request is a retry, it was written"
+                        + " before; continue with the latest state, or open another producer");
+    }
+
+    private static String name(StateReservation sent) {
+        return "the state of producer " + sent.getProducerId() + " after " + sent.getPosition() + " records";
     }
 }

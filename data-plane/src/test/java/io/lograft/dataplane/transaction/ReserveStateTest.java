@@ -1,5 +1,6 @@
 package io.lograft.dataplane.transaction;
 
+import static io.lograft.base.ErrorCode.DUPLICATE_SEQUENCE;
 import static io.lograft.base.ErrorCode.NONE;
 import static io.lograft.base.ErrorCode.OUT_OF_ORDER_SEQUENCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,8 +37,8 @@ final class ReserveStateTest {
         }
         for (int request = 0; request < 10; request++) {
             int position = (first + 10 * request) & Integer.MAX_VALUE;
-            assertEquals(OUT_OF_ORDER_SEQUENCE, reserve(7, position, -1));
-            assertEquals(request < 5 ? OUT_OF_ORDER_SEQUENCE : NONE, reserve(7, position, request));
+            assertEquals(request < 5 ? DUPLICATE_SEQUENCE : OUT_OF_ORDER_SEQUENCE, reserve(7, position, -1));
+            assertEquals(request < 5 ? DUPLICATE_SEQUENCE : NONE, reserve(7, position, request));
         }
     }
 

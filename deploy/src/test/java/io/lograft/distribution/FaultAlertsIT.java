@@ -162,7 +162,7 @@ final class FaultAlertsIT {
                 new Fault(
                         "an object of evicted records is lost",
                         "critical",
-                        SAFE,
+                        UNSAFE,
                         "objects-lost",
                         "ObjectsLost",
                         """

@@ -14,6 +14,7 @@ final class RepeatedWork {
     private final Clock clock;
     private final RemoteSettings settings;
     private boolean running;
+    private boolean failedBefore;
     private long pausedUntilMs = Long.MIN_VALUE;
     private long dueMs = Long.MIN_VALUE;
     private volatile String problem = "";
@@ -23,7 +24,7 @@ final class RepeatedWork {
         this.settings = cluster.node().storage().settings();
     }
 
-    /** Why the last run failed; empty if it did not. From any thread. */
+    /** Why the last run failed, if the one before it did too; otherwise empty. From any thread. */
     String problem() {
         return problem;
     }
@@ -36,9 +37,14 @@ final class RepeatedWork {
         }
         running = true;
         var unused = Steps.reporting(
-                        why -> problem = why,
+                        why -> {
+                            // One failure is usual while coordinators move, for example after a restart.
+                            problem = failedBefore ? why : "";
+                            failedBefore = true;
+                        },
                         () -> work.get().thenRun(() -> {
                             problem = "";
+                            failedBefore = false;
                             dueMs = nowMs + settings.uploadIntervalMs() / 2;
                         }))
                 .thenRun(() -> {

@@ -82,6 +82,11 @@ final class Async {
                 : failure;
     }
 
+    /** The store lacks something, which no retry changes. */
+    static LograftException lost(String message) {
+        return new LograftException(ErrorCode.NOT_READY, message, new UnusableObject(message));
+    }
+
     static LograftException notReady(String message) {
         return new LograftException(ErrorCode.NOT_READY, message);
     }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Inspection(PartitionObjects objects, Manifest manifest) {
     /**
+     * What one call has found.
+     *
      * @param endOffset where the next call continues
      * @param lost a block of each object that is missing or damaged, or a page that is
      */

@@ -67,7 +67,7 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
     private CompletableFuture<Bucket.Stored<Manifest>> create(Manifest.Builder first) {
         return hasData().thenCompose(uploaded -> {
             if (uploaded) {
-                throw Async.notReady("the store has its objects, but not " + folder() + MANIFEST
+                throw Async.lost("the store has its objects, but not " + folder() + MANIFEST
                         + "; bring that back, or to discard the uploaded records, delete " + key(""));
             }
             return replace(first, null);

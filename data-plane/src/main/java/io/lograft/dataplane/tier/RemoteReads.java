@@ -229,6 +229,9 @@ final class RemoteReads implements RemoteLog {
     }
 
     private LograftException lacks(long offset) {
+        if (manifest.getRevision() == 0) {
+            return Async.notReady("its manifest is missing from the store");
+        }
         return Async.notReady("its manifest has the offsets " + manifest.getStartOffset() + " to "
                 + manifest.getEndOffset() + ", and not " + offset);
     }

@@ -2,6 +2,7 @@ package io.lograft.dataplane.tier;
 
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.Tiering;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import java.util.List;
@@ -27,7 +28,15 @@ final class Scrub {
     private static final int LOSSES_MAX = 100;
 
     private static final int TICKS_BETWEEN_ATTEMPTS = 8;
+    private static final int LOCAL_PASSES = 4;
     private static final long NONE = -1;
+    private static final long NO_TURN = Long.MAX_VALUE;
+
+    /** Where a walk over the manifest continues, and when. */
+    private static final class Pass {
+        long offset;
+        long dueMs = Long.MIN_VALUE;
+    }
 
     private final PartitionObjects objects;
     private final ReplicaLog log;
@@ -47,12 +56,14 @@ final class Scrub {
     /** Counts the rewrites of the manifest, which outdate a step in progress. */
     private int generation;
 
-    /** The first pass begins with the local records, for which it is not too late. */
-    private long passOffset;
+    private final Pass all = new Pass();
 
-    private boolean passIsPartial;
-    private long passDueMs = Long.MIN_VALUE;
-    private boolean hasTurn;
+    /** Over the objects whose records are still local, often enough to repair them before they are evicted. */
+    private final Pass local = new Pass();
+
+    private Pass last = all;
+    private long turnMs = NO_TURN;
+    private boolean lacksManifest;
     private long suspectOffset = NONE;
     private String rechecked = "";
     private long recheckDueMs = Long.MIN_VALUE;
@@ -65,8 +76,6 @@ final class Scrub {
         this.manifest = manifest;
         this.storage = objects.bucket().storage();
         this.loop = objects.bucket().loop();
-        this.passOffset = log.localStartOffset();
-        this.passIsPartial = log.hasEvicted();
     }
 
     /** A read of this offset has failed. */
@@ -93,7 +102,12 @@ final class Scrub {
         generation++;
         losses.clear();
         problem = "";
-        passOffset = 0;
+        all.offset = 0;
+        local.offset = 0;
+    }
+
+    boolean lacksManifest() {
+        return lacksManifest;
     }
 
     int lostObjects() {
@@ -102,6 +116,9 @@ final class Scrub {
 
     /** Local records from this offset on may be the only copy. */
     long keepFrom() {
+        if (lacksManifest) {
+            return log.localStartOffset();
+        }
         return losses.values().stream()
                 .filter(this::isLocal)
                 .map(ObjectName::rangeOf)
@@ -112,6 +129,10 @@ final class Scrub {
 
     /** Empty if nothing is known to be lost, and the last step has succeeded. */
     String problem() {
+        if (lacksManifest) {
+            return "the store has lost its manifest; bring that back before the leader changes, because the next one"
+                    + " cannot read evicted records without it";
+        }
         if (losses.isEmpty()) {
             return problem;
         }
@@ -124,7 +145,7 @@ final class Scrub {
     }
 
     /** Starts a step if one is due. */
-    void tick() {
+    void tick(Tiering tiering) {
         if (losses.values().removeIf(this::isDeleted)) {
             problem = "";
         }
@@ -146,20 +167,41 @@ final class Scrub {
             Map.Entry<String, Extent> next = later != null ? later : losses.firstEntry();
             rechecked = next.getKey();
             run(() -> verify(next.getValue().getEndOffset() - 1));
+        } else if (lacksManifest && nowMs >= recheckDueMs) {
+            recheckDueMs = nowMs + TICKS_BETWEEN_ATTEMPTS * storage.settings().tickMs();
+            run(this::lookForManifest);
         } else if (suspectOffset != NONE) {
             run(() -> verify(suspectOffset).thenRun(() -> suspectOffset = NONE));
-        } else if (isPassDue(nowMs)) {
-            run(this::continuePass);
+        } else if (hasTurn(nowMs)) {
+            turnMs = NO_TURN;
+            last = local.dueMs <= nowMs && (last.equals(all) || all.dueMs > nowMs) ? local : all;
+            run(
+                    last.equals(all)
+                            ? () -> advance(all, 0, storage.settings().scrubIntervalMs())
+                            : () -> advance(local, log.localStartOffset(), localIntervalMs(tiering)));
         }
     }
 
     /** The partitions of a node take turns, so that all of them together make one step per tick. */
-    private boolean isPassDue(long nowMs) {
-        if (!hasTurn && nowMs >= passDueMs) {
-            hasTurn = true;
-            passDueMs = storage.nextScrubTurn(nowMs);
+    private boolean hasTurn(long nowMs) {
+        if (turnMs == NO_TURN && nowMs >= Math.min(all.dueMs, local.dueMs)) {
+            turnMs = storage.nextScrubTurn(nowMs);
         }
-        return hasTurn && nowMs >= passDueMs;
+        return nowMs >= turnMs;
+    }
+
+    /** A limit in bytes does not say how long records stay. */
+    private long localIntervalMs(Tiering tiering) {
+        RemoteSettings settings = storage.settings();
+        long byTime = tiering.localRetentionMs() < 0 ? Long.MAX_VALUE : tiering.localRetentionMs() / LOCAL_PASSES;
+        long byBytes = tiering.localRetentionBytes() < 0 ? Long.MAX_VALUE : settings.uploadIntervalMs();
+        return Math.min(
+                settings.scrubIntervalMs(),
+                Math.max(TICKS_BETWEEN_ATTEMPTS * settings.tickMs(), Math.min(byTime, byBytes)));
+    }
+
+    private CompletableFuture<Void> lookForManifest() {
+        return objects.manifest().thenAccept(found -> lacksManifest = found.isEmpty());
     }
 
     private void run(Supplier<CompletableFuture<Void>> step) {
@@ -179,31 +221,30 @@ final class Scrub {
                 });
     }
 
-    private CompletableFuture<Void> continuePass() {
+    private CompletableFuture<Void> advance(Pass pass, long fromOffset, long intervalMs) {
         int own = generation;
         Manifest inspected = manifest.get();
+        long offset = Math.max(pass.offset, Math.max(fromOffset, inspected.getStartOffset()));
         return new Inspection(objects, inspected)
-                .presence(
-                        Math.max(passOffset, inspected.getStartOffset()),
-                        count -> Math.floorMod(storage.random(), count))
-                .thenAccept(result -> {
+                .presence(offset, count -> Math.floorMod(storage.random(), count))
+                .thenCompose(result -> {
                     if (own != generation) {
-                        return;
+                        return Async.done();
                     }
-                    hasTurn = false;
                     for (Extent lost : result.lost()) {
                         if (!note(lost) && isLocal(lost)) {
-                            passOffset = lost.getStartOffset(); // The pass continues here once repairs have made room.
-                            return;
+                            pass.offset = lost.getStartOffset(); // It continues here once repairs have made room.
+                            return Async.done();
                         }
                     }
-                    passOffset = result.endOffset();
-                    if (passOffset >= inspected.getEndOffset()) {
-                        passDueMs = loop.clock().monotonicMs()
-                                + (passIsPartial ? 0 : storage.settings().scrubIntervalMs());
-                        passIsPartial = false;
-                        passOffset = 0;
+                    pass.offset = result.endOffset();
+                    if (pass.offset < inspected.getEndOffset()) {
+                        return Async.done();
                     }
+                    return lookForManifest().thenRun(() -> {
+                        pass.offset = 0;
+                        pass.dueMs = loop.clock().monotonicMs() + intervalMs;
+                    });
                 });
     }
 
@@ -245,12 +286,15 @@ final class Scrub {
         if (isDeleted(lost) || losses.containsKey(lost.getObject())) {
             return true;
         }
-        boolean local = isLocal(lost);
-        if (losses.values().stream().filter(known -> isLocal(known) == local).count() >= LOSSES_MAX) {
+        boolean repairable = isLocal(lost);
+        if (losses.values().stream()
+                        .filter(known -> isLocal(known) == repairable)
+                        .count()
+                >= LOSSES_MAX) {
             return false;
         }
         losses.put(lost.getObject(), lost);
-        if (local) {
+        if (repairable) {
             fresh.add(lost.getObject());
         }
         LOG.error("Tiered storage has lost or damaged {}.", objects.key(lost.getObject()));

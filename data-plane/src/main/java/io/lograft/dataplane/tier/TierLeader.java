@@ -55,6 +55,9 @@ final class TierLeader {
     private int retryTicks = 1;
     private String problem = "";
 
+    /** Whether the problem is that the store has lost something. */
+    private boolean unusable;
+
     /** Wall-clock times: since when records wait, and when the store last had all of them. */
     private long pendingSinceMs = NOTHING_PENDING;
 
@@ -134,7 +137,7 @@ final class TierLeader {
                     transactionsEnded || manifest.getTransactionsList().stream().allMatch(endIfForgotten);
         }
         if (agrees && (mode() == Tiering.Mode.UPLOAD || mode() == Tiering.Mode.KEEP)) {
-            scrub.tick();
+            scrub.tick(config.tiering());
             // Only a write of the manifest raises the limit again, because the one in memory may be outdated.
             if (scrub.keepFrom() < log.uploadedEndOffset()) {
                 tiered.noteUploaded(scrub.keepFrom());
@@ -169,7 +172,9 @@ final class TierLeader {
                             completeAtMs,
                             retention.bytes(manifest),
                             pendingSinceMs,
-                            scrub.lostObjects(),
+                            Math.max(
+                                    scrub.lostObjects(),
+                                    (scrub.lacksManifest() || (unusable && !problem.isEmpty())) ? 1 : 0),
                             worstProblem()));
         } else {
             statuses.remove(log.id());
@@ -177,7 +182,7 @@ final class TierLeader {
     }
 
     private String worstProblem() {
-        if (scrub.lostObjects() > 0) {
+        if (scrub.lostObjects() > 0 || scrub.lacksManifest()) {
             return scrub.problem();
         }
         if (config.compact() && log.hasEvicted()) {
@@ -210,6 +215,7 @@ final class TierLeader {
                     running = false;
                     version = null;
                     problem = String.valueOf(why.getMessage());
+                    unusable = UnusableObject.caused(why);
                     retryAtMs = loop.clock().monotonicMs() + retryTicks * settings.tickMs();
                     retryTicks = Math.min(RETRY_TICKS_MAX, 2 * retryTicks);
                 });
@@ -285,7 +291,7 @@ final class TierLeader {
     private void requireContinuity() {
         long uploaded = Math.max(manifest.getEndOffset(), log.startOffset());
         if (log.hasEvicted() && (manifest.getExtentsCount() == 0 || uploaded < log.localStartOffset())) {
-            throw Async.notReady("the store lacks its offsets " + uploaded + " to " + (log.localStartOffset() - 1)
+            throw Async.lost("the store lacks its offsets " + uploaded + " to " + (log.localStartOffset() - 1)
                     + "; bring back the store's objects, or delete its records below offset " + log.localStartOffset());
         }
         if (!agrees) {

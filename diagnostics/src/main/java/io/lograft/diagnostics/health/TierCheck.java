@@ -36,7 +36,7 @@ public final class TierCheck {
     public static Stream<Finding> findings(int broker, RemoteStorageStatus status) {
         Stream<Finding> losses = status.getPartitionsList().stream()
                 .filter(partition -> partition.getLostObjects() > 0)
-                .map(partition -> Finding.ofFeature(
+                .map(partition -> new Finding(
                         Severity.CRITICAL,
                         "objects-lost",
                         "partition " + partition.getTopic() + "-" + partition.getPartition() + ": "

@@ -54,7 +54,7 @@ final class LagCauses {
                 after.group().group(),
                 unknown.isEmpty() ? lag : null,
                 Math.round(found.seconds),
-                behind || unknown.isEmpty() ? behind : null,
+                (behind || unknown.isEmpty()) ? behind : null,
                 unknown.isEmpty() ? found.summary(lag, behind) : unknownSummary(unknown.size(), lag),
                 List.copyOf(found.causes),
                 unchecked);

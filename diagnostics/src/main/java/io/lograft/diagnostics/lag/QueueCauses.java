@@ -155,7 +155,7 @@ public final class QueueCauses {
                 after.group().group(),
                 known ? after.waiting() : null,
                 seconds,
-                behind || known ? behind : null,
+                (behind || known) ? behind : null,
                 "The queue " + waiting + " waiting and " + Evidence.number((double) after.inFlight()) + " in flight."
                         + (after.delayed() > 0 ? " It has delayed " + records(after.delayed()) + "." : ""),
                 causes,

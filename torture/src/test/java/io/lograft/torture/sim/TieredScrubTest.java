@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +29,7 @@ class TieredScrubTest {
     @Test
     void aLostOrDamagedObjectIsUploadedAgainByAnotherLeader() {
         upload("delete");
-        SortedMap<String, Versioned> uploaded = new TreeMap<>(objects());
+        Map<String, Versioned> uploaded = new TreeMap<>(objects());
         List<String> names = dataObjects();
         region.cluster().nodes().get(0).kill();
         objects().remove(names.get(0));
@@ -66,9 +65,51 @@ class TieredScrubTest {
     }
 
     @Test
+    void aLostManifestIsReportedByThisLeaderAndTheNextUntilItIsBack() {
+        upload("delete");
+        evict("0");
+        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+        scheduler.runFor(30_000);
+        String name = dataObjects().get(0).replaceFirst("data/.*", PartitionObjects.MANIFEST);
+        Versioned content = objects().remove(name);
+        region.await("Scrub", () -> !lost().isEmpty());
+
+        region.cluster().nodes().forEach(SimulatedNode::kill);
+        region.cluster().nodes().forEach(SimulatedNode::restart);
+        region.await("Scrub", () -> !lost().isEmpty());
+
+        objects().put(name, content);
+        region.await("Scrub", () -> lost().isEmpty());
+    }
+
+    @Test
+    void anObjectThatIsLostBetweenTwoScrubsIsRepairedBeforeItsRecordsAreEvicted() {
+        region.start();
+        TierSimulation.awaitStore(region);
+        region.createTopic(Map.of(
+                TierConfigs.ENABLE,
+                "true",
+                "cleanup.policy",
+                "delete",
+                "retention.ms",
+                "-1",
+                "retention.bytes",
+                "-1",
+                "local.retention.ms",
+                "8000"));
+        region.writeBatches(30);
+        scheduler.runFor(4_000);
+        String name = dataObjects().get(0);
+        objects().remove(name);
+        scheduler.runFor(30_000);
+        assertTrue(objects().containsKey(name));
+        assertTrue(localStarts().stream().allMatch(start -> start > 0), localStarts()::toString);
+    }
+
+    @Test
     void recordsBehindALostPageStayOnTheDisks() {
         upload("delete");
-        SortedMap<String, Versioned> all = new TreeMap<>(objects());
+        Map<String, Versioned> all = new TreeMap<>(objects());
         List<String> data = dataObjects();
         all.keySet().stream()
                 .filter(name -> name.contains("/0/data/") && !data.contains(name))
@@ -139,7 +180,7 @@ class TieredScrubTest {
                 AlterConfigResponse::getError);
     }
 
-    private SortedMap<String, Versioned> objects() {
+    private Map<String, Versioned> objects() {
         return store.below(PartitionObjects.TOPICS);
     }
 

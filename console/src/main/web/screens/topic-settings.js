@@ -8,19 +8,29 @@ import { badge, button, card, loaded, muted, table } from '../common/ui.js';
 
 /** @import {Setting} from '../common/model.js' */
 
+/** The node also accepts units, as in 1h and 1MiB. @param {string} value */
+const isPlain = (value) => /^-?\d+$/.test(value);
+
+/** @param {string} value @param {string} old */
+function mayBeLower(value, old) {
+  if (!isPlain(value)) return !value || value !== old;
+  return Number(value) >= 0 && (!isPlain(old) || Number(old) < 0 || Number(value) < Number(old));
+}
+
 /**
  * What a new value would delete.
  * @param {Setting} setting @param {string} value empty for a default, which may be the cluster's and so is not known here @param {Setting[]} all
  */
 function loss({ name, value: old }, value, all) {
-  const isLower = !value || (Number(value) >= 0 && (Number(old) < 0 || Number(value) < Number(old)));
+  const isLower = mayBeLower(value, old);
+  const amount = (/** @type {string} */ unit) => (isPlain(value) ? `${value} ${unit}` : value);
   const adds = (/** @type {string} */ word) => !old.toLowerCase().includes(word) && (!value || value.toLowerCase().includes(word));
   const compacted = all.some((each) => each.name === 'cleanup.policy' && each.value.includes('compact'));
   switch (name) {
     case 'retention.ms':
-      return isLower && `Records older than ${value ? `${value} ms` : 'the default retention'} are deleted.`;
+      return isLower && `Records older than ${amount('ms') || 'the default retention'} are deleted.`;
     case 'retention.bytes':
-      return isLower && `The oldest records of each partition above ${value ? `${value} bytes` : 'the default size'} are deleted.`;
+      return isLower && `The oldest records of each partition above ${amount('bytes') || 'the default size'} are deleted.`;
     case 'cleanup.policy':
       return (adds('compact') && 'Compaction deletes all but the latest record of each key.') || (adds('delete') && 'Records beyond the retention limits are deleted, even the latest of a key.');
     case 'remote.storage.enable':

@@ -188,6 +188,12 @@ test('only a setting that deletes records looks dangerous, and internal topics o
     await page.keyboard.press('Enter');
     await expect(page.getByText(`Changed ${name}`)).toBeVisible();
   }
+  for (const [name, value, loss] of [['retention.ms', '1h', 'older than 1h are deleted'], ['retention.bytes', '1MiB', 'above 1MiB are deleted']]) {
+    await click(page, `Edit ${name}`);
+    await fill(dialog, 'Value', value);
+    await expect(dialog).toContainText(loss);
+    await click(dialog, 'Cancel');
+  }
   await click(page, 'Edit remote.storage.enable');
   await fill(dialog, 'Value', 'false');
   await expect(dialog).toContainText('The records that are only in tiered storage are deleted. This cannot be undone.');

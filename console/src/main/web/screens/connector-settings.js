@@ -10,6 +10,7 @@ import { badge, loading, muted, notice, problem, table } from '../common/ui.js';
 /** @import {Definition, Validation} from '../common/model.js' */
 /** @typedef {Record<string, string>} Config */
 
+export const MASK = '********';
 const CLASS = 'connector.class';
 const PASSED_ON = /^(transforms|predicates|consumer|producer|admin|topic\.creation)\./;
 
@@ -22,8 +23,9 @@ const pluginPath = (type) => `connect/connector-plugins/${encodeURIComponent(typ
 /** Reads NAME=VALUE lines, or the JSON of Connect's REST API. @param {string} text @returns {Config} */
 function parseConfig(text) {
   if (!text.trim().startsWith('{')) return settings(text);
-  const { config, ...rest } = json(text);
-  return Object.fromEntries(Object.entries(config ? { ...(rest.name && { name: rest.name }), ...config } : rest).map(([name, value]) => {
+  const given = json(text);
+  const isWrapped = given.config instanceof Object && !Array.isArray(given.config);
+  return Object.fromEntries(Object.entries(isWrapped ? { ...(given.name && { name: given.name }), ...given.config } : given).map(([name, value]) => {
     if (typeof value === 'object' || (Number.isInteger(value) && !Number.isSafeInteger(value))) throw invalid(`The value of ${name} is not text. Put it in double quotes.`);
     return [name, String(value)];
   }));
@@ -108,6 +110,8 @@ export function editConnector(name, stored, onChanged) {
       const wanted = { name, [CLASS]: stored[CLASS], ...parseConfig(values.configs) };
       const changed = Object.keys({ ...stored, ...wanted }).filter((key) => wanted[key] !== stored[key]);
       if (!changed.length) return 'Nothing was changed';
+      const masked = changed.find((key) => wanted[key]?.includes(MASK));
+      if (masked) throw invalid(`The value of ${masked} contains a masked secret. Give its real value, or leave the setting as it was.`);
       // The node masks and checks only documents that name their class.
       const body = Object.fromEntries([CLASS, ...changed].map((key) => [key, wanted[key] ?? null]));
       await request(`${connectorPath(name)}/config`, { method: 'PATCH', body });

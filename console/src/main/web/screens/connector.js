@@ -9,25 +9,38 @@ import { invalid, json } from '../common/parse.js';
 import { parameter } from '../common/route.js';
 import { usePoll, useTask } from '../common/state.js';
 import { button, card, dangerButton, empty, heading, loaded, muted, notice, problem, table } from '../common/ui.js';
-import { connectorPath, editConnector } from './connector-settings.js';
+import { connectorPath, editConnector, MASK } from './connector-settings.js';
 import { commonActions, rootCause, stateBadge } from './connectors.js';
 
 /** @import {Connector} from '../common/model.js' */
 
 const REFRESH_MS = 3_000;
 
-/** The offsets stay text, because their numbers may exceed a double. @param {string} name @param {string} stored @param {() => void} onChanged */
-function changeOffsets(name, stored, onChanged) {
+/** The entry of each partition, with uniform spacing. They stay text, because their numbers may exceed a double. @param {string} text @returns {string[]} */
+function entries(text) {
+  const { offsets, ...rest } = json(text) ?? {};
+  const found = indent(text).match(/\n {4}\{\n.*?\n {4}\}/gs) ?? [];
+  if (!Array.isArray(offsets) || offsets.length !== found.length || Object.keys(rest).length) {
+    throw invalid('The text is not a list of offsets. Write {"offsets": [{"partition": {...}, "offset": {...}}]}.');
+  }
+  return found;
+}
+
+/** Sends only what was changed, so that a late commit in another partition stays. @param {string} name @param {() => void} onChanged @param {AbortSignal} signal */
+async function changeOffsets(name, onChanged, signal) {
+  const stored = await requestText(`${connectorPath(name)}/offsets`, { signal });
+  const before = new Set(entries(stored));
   const values = reactive({ offsets: indent(stored) });
   openDialog({
     title: `Change the offsets of ${name}`,
-    content: () => [h('p', 'An offset of null is deleted. Partitions that you leave out keep theirs.'), textarea('Offsets', values, 'offsets', { rows: 14 })],
+    content: () => [h('p', 'An offset of null is deleted. Partitions that you leave out or do not change keep theirs.'), textarea('Offsets', values, 'offsets', { rows: 14 })],
     action: () => 'Change offsets',
     danger: () => 'The stored offsets are replaced. The connector copies records again after a lower offset, and skips those before a higher one.',
     async submit() {
-      json(values.offsets);
-      if (values.offsets.includes('********')) throw invalid('The offsets contain a masked secret. Give its real value, or leave that partition out.');
-      await request(`${connectorPath(name)}/offsets`, { method: 'PATCH', text: values.offsets });
+      const changed = entries(values.offsets).filter((entry) => !before.has(entry));
+      if (!changed.length) return 'Nothing was changed';
+      if (changed.some((entry) => entry.includes(MASK))) throw invalid('The offsets contain a masked secret. Give its real value, or leave that partition out.');
+      await request(`${connectorPath(name)}/offsets`, { method: 'PATCH', text: `{"offsets": [${changed.join(',')}]}` });
       onChanged();
       return `Changed the offsets of ${name}`;
     },
@@ -91,7 +104,7 @@ export function connectorScreen() {
         ? h('pre', { tabindex: 0 }, indent(text))
         : empty('No offsets', 'The connector has committed none.'))), [
         state !== 'STOPPED' && muted('Stop the connector to change them.'),
-        dangerButton('Change offsets', () => changeOffsets(name, offsets.current ?? '', offsets.refresh), locked),
+        dangerButton('Change offsets', () => task.run((signal) => changeOffsets(name, offsets.refresh, signal)), locked),
         dangerButton('Reset offsets', () => resetOffsets(name, offsets.refresh), locked),
       ]),
     ];

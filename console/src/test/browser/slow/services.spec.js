@@ -89,12 +89,19 @@ test('a connector is created from pasted settings, and its settings and offsets 
   await review(page, 'connector');
   await click(page, 'Edit settings');
   const text = dialog.getByLabel('Settings, one per line or as JSON');
-  await text.fill((await text.inputValue()).replace('first.txt', 'second.txt'));
+  const shown = await text.inputValue();
+  await text.fill(shown.replace('********', '********x'));
+  await click(dialog, 'Validate and save');
+  await expect(dialog).toContainText('The value of db.password contains a masked secret');
+  await text.fill(shown.replace('first.txt', 'second.txt'));
   await click(dialog, 'Validate and save');
   await expect(rows(page, 'Settings').filter({ hasText: /^file/ })).toContainText('second.txt');
   const stored = await (await fetch(`http://127.0.0.1:${FIRST_PORT + 4}/connectors/export/config`)).json();
   expect(stored['db.password']).toBe('hunter2');
 
+  await click(page, 'Change offsets');
+  await click(dialog, 'Change offsets');
+  await expect(page.getByText('Nothing was changed')).toBeVisible();
   await click(page, 'Change offsets');
   await fill(dialog, 'Offsets', (await dialog.getByLabel('Offsets').inputValue()).replace('"kafka_offset": 2', '"kafka_offset": 1'));
   await click(dialog, 'Change offsets');

@@ -52,6 +52,10 @@ final class Matches {
         }
     }
 
+    int size() {
+        return kept.size();
+    }
+
     /** Removes the records, and returns the JSON of the chosen ones with the most wanted first. */
     List<String> drain(Predicate<Match> chosen) {
         List<String> lines = new ArrayList<>();

@@ -16,6 +16,7 @@ final class PartitionScan {
 
     private final int partition;
     private final boolean backward;
+    private final long origin;
     private final long goal;
 
     // A border lies just below the offset that it names.
@@ -23,6 +24,7 @@ final class PartitionScan {
     private long fullAt;
 
     private long windowOffsets;
+    private long windowBytes;
     private long windowEnd;
     private long highestTimeMs = Long.MIN_VALUE;
     private long lowestTimeMs = Long.MAX_VALUE;
@@ -32,7 +34,8 @@ final class PartitionScan {
     PartitionScan(int partition, long first, long end, boolean backward) {
         this.partition = partition;
         this.backward = backward;
-        this.readTo = backward ? end : first;
+        this.origin = backward ? end : first;
+        this.readTo = origin;
         this.goal = backward ? first : end;
         this.fullAt = goal;
     }
@@ -51,14 +54,22 @@ final class PartitionScan {
         return Math.abs(goal - position());
     }
 
+    boolean hasAdvanced() {
+        return position() != origin;
+    }
+
     boolean wantsMore() {
         return fullAt == goal && readTo != goal;
     }
 
-    /** @param offsetsMax for a first window */
-    PartitionStart nextWindow(long offsetsMax) {
-        windowOffsets =
-                Math.min(remaining(), windowOffsets == 0 ? Math.min(FIRST_WINDOW, offsetsMax) : windowOffsets * GROWTH);
+    /**
+     * @param offsetsMax for a first window
+     * @param bytesLeft how much more the search may read from this partition
+     */
+    PartitionStart nextWindow(long offsetsMax, long bytesLeft) {
+        long grown = Math.max(Math.min(FIRST_WINDOW, offsetsMax), windowOffsets * GROWTH);
+        windowOffsets = Math.min(remaining(), backward ? Math.min(grown, offsetsWithin(bytesLeft)) : grown);
+        windowBytes = 0;
         windowEnd = backward ? readTo - windowOffsets : readTo + windowOffsets;
         if (backward) {
             ceilingTimeMs = lowestTimeMs;
@@ -71,6 +82,11 @@ final class PartitionScan {
                 .build();
     }
 
+    /** A backward window counts only if it is read to its end. So the first has one offset, and each tells the next how large records are. */
+    private long offsetsWithin(long bytes) {
+        return Math.max(1, (long) ((double) windowOffsets * bytes / Math.max(1, windowBytes)));
+    }
+
     /** The time by which a record is merged with other partitions. Unlike timestamps, it never falls as offsets rise. */
     long mergeTimeMs(long timestampMs) {
         highestTimeMs = Math.min(ceilingTimeMs, Math.max(highestTimeMs, timestampMs));
@@ -78,7 +94,8 @@ final class PartitionScan {
         return highestTimeMs;
     }
 
-    void onRead(long offset) {
+    void onRead(long offset, int bytes) {
+        windowBytes += bytes;
         if (!backward) {
             readTo = offset + 1;
         }

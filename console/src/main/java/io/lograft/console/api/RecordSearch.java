@@ -124,7 +124,7 @@ final class RecordSearch {
         for (ReceivedRecord record : records.getRecordsList()) {
             scanned++;
             scannedBytes += record.getSerializedSize();
-            scan.onRead(record.getOffset());
+            scan.onRead(record.getOffset(), record.getSerializedSize());
             if (plan.filter().matches(record)) {
                 matched++;
                 // A search for an offset begins with that offset in every partition.
@@ -135,10 +135,14 @@ final class RecordSearch {
                 }
             }
         }
-        if (scanned > SCANNED_MAX) {
-            finish("100,000 records");
-        } else if (scannedBytes > SCANNED_BYTES_MAX) {
-            finish((SCANNED_BYTES_MAX >> 20) + " MiB");
+        finishAtLimit();
+    }
+
+    /** Not before some partition has advanced, or the next page would be this one again. The first round achieves that. */
+    private void finishAtLimit() {
+        if ((scanned > SCANNED_MAX || scannedBytes > SCANNED_BYTES_MAX)
+                && scans.values().stream().anyMatch(PartitionScan::hasAdvanced)) {
+            finish(scanned > SCANNED_MAX ? "100,000 records" : (SCANNED_BYTES_MAX >> 20) + " MiB");
         }
     }
 
@@ -154,7 +158,7 @@ final class RecordSearch {
             return;
         }
         if (out.isReady()) {
-            out.send(ApiJson.of(Map.of("progress", new Progress(scanned, 0, true))));
+            out.send(ApiJson.of(Map.of("progress", new Progress(scanned, matched - matches.size(), remaining() > 0))));
         }
         loop.schedule(TICK_MS, this::tick);
     }
@@ -177,13 +181,9 @@ final class RecordSearch {
         if (ended) {
             return;
         }
-        List<String> lines = matches.drain(
-                match -> scan(match.partition()).covers(match.record().getOffset()));
+        List<String> lines = matches.drain(this::isOnPage);
         lines.forEach(out::send);
-        long remaining = scans.values().stream()
-                .filter(scan -> !unread.contains(scan.partition()))
-                .mapToLong(PartitionScan::remaining)
-                .sum();
+        long remaining = remaining();
         end(ApiJson.of(Map.of(
                 "done",
                 new Done(
@@ -194,6 +194,19 @@ final class RecordSearch {
                         remaining > 0 && lines.size() < plan.limit() ? limit : null,
                         unread.size() + ranges.offline().size(),
                         next()))));
+    }
+
+    /** A follower reads an unread partition again, and gets its matches then. */
+    private boolean isOnPage(Matches.Match match) {
+        return !(plan.follows() && unread.contains(match.partition()))
+                && scan(match.partition()).covers(match.record().getOffset());
+    }
+
+    private long remaining() {
+        return scans.values().stream()
+                .filter(scan -> !unread.contains(scan.partition()))
+                .mapToLong(PartitionScan::remaining)
+                .sum();
     }
 
     /** A follower goes on at the end, and so passes over what its page had no space for. */
@@ -240,9 +253,11 @@ final class RecordSearch {
         Round(List<PartitionScan> open) {
             open.forEach(scan -> waiting.add(scan.partition()));
             long share = Math.max(1, SCANNED_MAX / open.size());
+            long bytesShare = (SCANNED_BYTES_MAX - scannedBytes) / open.size();
             link = net.open(Access.LOCAL, Rpc.SUBSCRIBE, this, loop);
-            link.send(plan.subscription(
-                    open.stream().map(scan -> scan.nextWindow(share)).toList()));
+            link.send(plan.subscription(open.stream()
+                    .map(scan -> scan.nextWindow(share, bytesShare))
+                    .toList()));
         }
 
         @Override
@@ -269,6 +284,7 @@ final class RecordSearch {
                 out.warn(SearchPlan.unread(
                         List.of(partition.getPartition()), partition.getError().getMessage()));
             }
+            finishAtLimit();
             if (waiting.isEmpty()) {
                 closeRound();
                 nextRound();

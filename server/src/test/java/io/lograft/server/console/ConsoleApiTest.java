@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
+import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.server.console.ConsoleNode.Answer;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -195,6 +197,34 @@ class ConsoleApiTest {
                         .getAsJsonObject("done")
                         .get("skipped")
                         .getAsInt());
+    }
+
+    @Test
+    void aBackwardSearchAdvancesThroughRecordsThatExhaustItsBytes() {
+        try (LograftClient client = node.client("test");
+                Producer producer = client.producer(ProducerConfig.defaults()
+                        .with(ProducerConfig.MAX_REQUEST_SIZE, 20 << 20)
+                        .with(ProducerConfig.COMPRESSION_TYPE, "gzip"))) {
+            client.admin()
+                    .createTopic(new NewTopic("huge", 1, 1, Map.of("max.message.bytes", "20MiB")))
+                    .join();
+            byte[] value = new byte[17 << 20];
+            for (int i = 0; i < 18; i++) {
+                producer.send(new ProducerRecord("huge", value)).join();
+            }
+        }
+        List<JsonObject> first = node.post("/api/v1/records?topic=huge", "{}").lines();
+        JsonObject done = first.get(first.size() - 1).getAsJsonObject("done");
+        assertEquals("256 MiB", done.get("stoppedAfter").getAsString());
+        List<JsonObject> second = node.post("/api/v1/records?topic=huge", "{\"next\":" + done.get("next") + "}")
+                .lines();
+        assertEquals(
+                IntStream.range(0, 18).mapToObj(i -> 17 - i).toList(),
+                Stream.concat(first.stream(), second.stream())
+                        .filter(line -> line.has("record"))
+                        .map(line ->
+                                line.getAsJsonObject("record").get("offset").getAsInt())
+                        .toList());
     }
 
     @Test

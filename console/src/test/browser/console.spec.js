@@ -154,6 +154,16 @@ test('dead letters are inspected and redriven once, and a reset says that it rep
   await click(dialog, 'Preview');
   await expect(dialog).toContainText('This appends 1 dead letter');
   await review(page, 'redrive');
+  let hold;
+  const held = new Promise((resolve) => (hold = resolve));
+  await page.route(/queue\/redrive/, (route) => hold(route), { times: 1 });
+  await click(dialog, 'Redrive');
+  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeDisabled();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await (await held).abort();
+  await expect(dialog).toContainText('This node is not responding');
+  await click(dialog, 'Preview');
   await click(dialog, 'Redrive');
   await expect(page.getByText('The last redrive returned 1 dead letter')).toBeVisible();
   await click(page, 'Redrive');

@@ -74,7 +74,10 @@ function modal(dialog) {
     onClick: (/** @type {MouseEvent} */ event) => event.detail < 2 && element.value?.querySelector('form')?.reportValidity() && submit(),
   }, dialog.action() + (doubts.value.length ? ' anyway' : ''));
 
-  return () => h('dialog', { ref: element, onClose: closeDialog, 'aria-label': dialog.title }, [
+  /** Closing would hide a change that goes on. Without `closedby`, a browser lets a second Escape through. */
+  const heldOpen = () => task.busy && { closedby: 'none', onCancel: (/** @type {Event} */ event) => event.preventDefault() };
+
+  return () => h('dialog', { ref: element, onClose: closeDialog, ...heldOpen(), 'aria-label': dialog.title }, [
     form(() => !needsCare() && submit(), [
       h('h2', { tabindex: -1 }, dialog.title),
       dialog.content(),
@@ -83,7 +86,7 @@ function modal(dialog) {
       danger() && dialog.name !== undefined && input(`Type ${dialog.name} to confirm`, typed, 'name'),
       problem(task.error, dialog.flags),
       h('div', { class: 'actions' }, [
-        button('Cancel', () => element.value?.close(), { key: 'cancel' }),
+        button('Cancel', () => element.value?.close(), { key: 'cancel', disabled: task.busy }),
         needsCare() ? carefulButton() : h('button', { key: 'plain', class: 'primary', disabled: task.busy }, dialog.action()),
       ]),
     ], { onInput: () => (doubts.value = []) }),

@@ -30,7 +30,9 @@ function redrive(name, onDone) {
   /** @type {Record<string, string>} */
   const values = reactive({ max: '' });
   const preview = shallowRef({ of: '', result: /** @type {Redriven | null} */ (null) });
-  watch(values, () => (preview.value = { of: '', result: null }));
+  const forgetPreview = () => (preview.value = { of: '', result: null });
+  const running = ref(false);
+  watch(values, forgetPreview);
   const previewed = () => (preview.value.of === JSON.stringify(values) ? preview.value.result : null);
   const skips = () => Boolean(values['skip-missing']);
   const changes = () => {
@@ -52,7 +54,7 @@ function redrive(name, onDone) {
         result && !result.returned && !result.skipped && !result.more && notice('No dead letter waits for a redrive.', 'plain'),
       ];
     },
-    action: () => (changes() ? 'Redrive' : 'Preview'),
+    action: () => (running.value || changes() ? 'Redrive' : 'Preview'),
     danger() {
       const result = changes();
       return result !== null && `This appends ${count(result.returned, 'dead letter')} to the original partitions as new records, which every consumer of those topics receives.`;
@@ -64,8 +66,11 @@ function redrive(name, onDone) {
         return null;
       }
       // Records that have died since the preview stay. Only a run that may return one more gets past the last ones to skip.
-      const exact = !(skips() && planned.skipped > 0 && !planned.more);
-      const result = await run(exact ? { max: planned.returned } : {});
+      const exact = planned.returned > 0 && !(skips() && planned.skipped > 0 && !planned.more);
+      // A run that fails may have returned some of them.
+      forgetPreview();
+      running.value = true;
+      const result = await run(exact ? { max: planned.returned } : {}).finally(() => (running.value = false));
       onDone({ ...result, more: result.more && (planned.more || result.returned < planned.returned) }, skips());
       return `Returned ${count(result.returned, 'dead letter')}`;
     },

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Redrive implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int EMPTY_POLLS_MAX = 150;
+    private static final int EMPTY_POLLS_OF_A_STALL = 25;
     private static final Set<ErrorCode> CONTENT_REFUSALS = Set.of(ErrorCode.BATCH_TOO_LARGE, ErrorCode.INVALID_BATCH);
 
     private final String queue;
@@ -117,7 +118,7 @@ public final class Redrive implements AutoCloseable {
     /**
      * Stops at the present end of the topic, so records that die again stay there.
      *
-     * @param hasTime ends the run early when it is false
+     * @param hasTime ends the run early when it is false; if the topic has stalled by then, the run says so
      */
     public void run(String topic, long recordsMax, boolean passesSkipped, BooleanSupplier hasTime) {
         List<TopicPartition> partitions = letters.partitionsOf(topic);
@@ -153,6 +154,13 @@ public final class Redrive implements AutoCloseable {
                 }
             }
         }
+        if (emptyPolls >= EMPTY_POLLS_OF_A_STALL && !hasTime.getAsBoolean()) {
+            String cause = unreadable(topic, emptyPolls);
+            if (returned == 0 && skipped == 0) {
+                throw new LograftException(ErrorCode.TIMED_OUT, cause);
+            }
+            warnings.accept(cause);
+        }
     }
 
     private void giveBack(ConsumerRecord letter, ProducerRecord record) {
@@ -185,11 +193,14 @@ public final class Redrive implements AutoCloseable {
 
     private static int waited(int emptyPolls, String topic) {
         if (emptyPolls > EMPTY_POLLS_MAX) {
-            throw new LograftException(
-                    ErrorCode.TIMED_OUT,
-                    "topic " + topic + " could not be read for 30 s; check its leaders, then redrive again");
+            throw new LograftException(ErrorCode.TIMED_OUT, unreadable(topic, emptyPolls));
         }
         return emptyPolls;
+    }
+
+    private static String unreadable(String topic, int emptyPolls) {
+        return "topic " + topic + " could not be read for "
+                + POLL.multipliedBy(emptyPolls).toSeconds() + " s; check its leaders, then redrive again";
     }
 
     private Optional<ProducerRecord> copy(ConsumerRecord letter) {

@@ -6,6 +6,7 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -14,6 +15,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Snapshot;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -21,7 +23,7 @@ import org.apache.flink.table.planner.plan.nodes.calcite.WatermarkAssigner;
 import org.apache.flink.table.planner.plan.schema.TableSourceTable;
 
 /**
- * Refuses a join of a stream's records with a table's key that has not become a lookup, as through a view or with USING. It would match
+ * Refuses a join of a stream's records with a table's key that has not become a lookup, as through a view, IN or USING. It would match
  * the table's current rows, and so give another result than the usual spelling.
  */
 final class StreamTableJoins {
@@ -29,20 +31,29 @@ final class StreamTableJoins {
 
     static RelNode check(RelNode node) {
         node.getInputs().forEach(StreamTableJoins::check);
-        if (node instanceof Join join && join.getJoinType().projectsRight()) {
-            ImmutableBitSet compared = RelOptUtil.InputFinder.bits(
-                    RelOptUtil.conjunctions(join.getCondition()).stream()
-                            .filter(condition -> condition.isA(SqlKind.EQUALS))
-                            .toList(),
-                    null);
+        if (node instanceof Join join) {
+            ImmutableBitSet compared =
+                    RelOptUtil.InputFinder.bits(equalities(join.getCondition()).toList(), null);
             int left = join.getLeft().getRowType().getFieldCount();
             check(
                     join.getLeft(),
                     join.getRight(),
                     compared.except(ImmutableBitSet.range(left)).shift(-left));
-            check(join.getRight(), join.getLeft(), compared.intersect(ImmutableBitSet.range(left)));
+            if (join.getJoinType().projectsRight()) {
+                check(join.getRight(), join.getLeft(), compared.intersect(ImmutableBitSet.range(left)));
+            }
         }
         return node;
+    }
+
+    /** At any depth, because NOT IN and IS NOT DISTINCT FROM become an equality or a test for NULL. */
+    private static Stream<RexNode> equalities(RexNode condition) {
+        if (condition.isA(SqlKind.EQUALS) || condition.isA(SqlKind.IS_NOT_DISTINCT_FROM)) {
+            return Stream.of(condition);
+        }
+        return condition instanceof RexCall call
+                ? call.getOperands().stream().flatMap(StreamTableJoins::equalities)
+                : Stream.empty();
     }
 
     private static void check(RelNode records, RelNode rows, ImmutableBitSet compared) {
@@ -63,6 +74,15 @@ final class StreamTableJoins {
             List<RexNode> expressions =
                     fields.asList().stream().map(project.getProjects()::get).toList();
             return keyedBy(project.getInput(), RelOptUtil.InputFinder.bits(expressions, null));
+        }
+        if (node instanceof Aggregate aggregate) {
+            List<Integer> groups = aggregate.getGroupSet().asList();
+            return keyedBy(
+                    aggregate.getInput(),
+                    ImmutableBitSet.of(fields.asList().stream()
+                            .filter(field -> field < groups.size())
+                            .map(groups::get)
+                            .toList()));
         }
         if (node instanceof Filter || node instanceof WatermarkAssigner) {
             return keyedBy(node.getInput(0), fields);

@@ -90,6 +90,11 @@ public final class Executor {
         try {
             tree = (call.session().followsKsqlDb() ? statement.inUpperCase() : statement).parse();
         } catch (SqlError.Syntax ours) {
+            statement.usingInCreate().ifPresent(using -> {
+                throw new SqlError(
+                        using,
+                        "the query of a stream or table cannot join with USING; write ON a.column = b.column instead of USING (column)");
+            });
             try {
                 return new FlinkStatement(call).execute();
             } catch (SqlError.Syntax flinks) {

@@ -72,6 +72,17 @@ public record Statement(List<Token> tokens) {
                                 word(i).equals("'CONNECTOR'") && word(i + 1).equals("="));
     }
 
+    /** The USING of a join, if the statement creates a stream or a table. */
+    public Optional<Token> usingInCreate() {
+        boolean creates =
+                word(0).equals("CREATE") && Set.of("STREAM", "TABLE").contains(word(word(1).equals("OR") ? 3 : 1));
+        return Stream.iterate(0, i -> creates && i < tokens.size(), i -> i + 1)
+                .dropWhile(i -> !word(i).equals("JOIN"))
+                .filter(i -> word(i).equals("USING") && word(i + 1).equals("("))
+                .findFirst()
+                .map(tokens::get);
+    }
+
     /** The name of the statement's kind, if it is known to be unsupported. */
     public Optional<String> unsupportedKind() {
         String start = word(0) + " " + word(1) + " " + word(2) + " ";

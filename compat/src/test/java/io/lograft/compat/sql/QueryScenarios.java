@@ -11,6 +11,7 @@ import io.lograft.compat.service.Topics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ record QueryScenarios(SqlCluster cluster) {
                 dynamicTest("a declared stream keeps a blank before a string", this::blanks),
                 dynamicTest("with ksqlDB's semantics, a window's update is one record", this::windowUpdates),
                 dynamicTest("a push query's first and last value may be NULL", this::firstAndLastValues),
+                dynamicTest("a result in the order of time needs a grace period", this::orderByTime),
+                dynamicTest("a subquery that looks up a key needs the current rows", this::keyLookups),
+                dynamicTest("a persistent join with USING is told to use ON", this::joinUsing),
                 dynamicTest("a derived table's deletion has the time of its cause", this::derivedDeletions),
                 dynamicTest("a join refuses a derived table that lacks the times of its changes", this::untimedTables),
                 dynamicTest("a query that starts removes the files of abandoned transactions", this::abandonedFiles),
@@ -146,11 +150,107 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
                         "{'t':3,'a':'x','b':null,'c':'x'}",
                         "{'t':4,'a':null,'b':'y','c':'y'}"),
                 cluster.texts(EARLIEST + """
+                SET 'sql.grace.period' = '1 s';
                 CREATE STREAM sparse (t BIGINT, s STRING) WITH (partitions=1, timestamp='t');
                 INSERT INTO sparse VALUES (1, NULL), (2, 'x'), (3, NULL), (4, 'y'), (600000, 'z');
                 SELECT t, FIRST_VALUE(s) %1$s AS a, LAST_VALUE(s) %1$s AS b, LAST_VALUE(s) IGNORE NULLS %1$s AS c
                 FROM sparse EMIT CHANGES LIMIT 4
                 """.formatted("OVER (ORDER BY ROWTIMESTAMP ROWS 1 PRECEDING)")));
+    }
+
+    /** The record at 9000 is within the grace period, and the one at 1000 is late. */
+    private void orderByTime() throws Exception {
+        cluster.rows("""
+        CREATE STREAM shuffled (id STRING, t BIGINT) WITH (partitions=1, timestamp='t');
+        INSERT INTO shuffled VALUES ('a', 2000), ('a', 10000), ('a', 12000);
+        """);
+        String over = "SELECT t, COUNT(*) OVER (ORDER BY ROWTIMESTAMP) AS n FROM shuffled";
+        String ranked = "SELECT t FROM (SELECT t, ROW_NUMBER() OVER (PARTITION BY id ORDER BY ROWTIMESTAMP %s) AS r"
+                + " FROM shuffled) WHERE r <= %d";
+        for (String query : List.of(
+                over,
+                ranked.formatted("ASC", 1),
+                "SELECT t FROM shuffled ORDER BY ROWTIMESTAMP",
+                "SELECT v FROM (SELECT t, ROWTIMESTAMP AS r FROM shuffled)"
+                        + " MATCH_RECOGNIZE (ORDER BY r MEASURES X.t AS v PATTERN (X) DEFINE X AS X.t > 0)",
+                "SELECT a.t FROM shuffled a JOIN shuffled b ON a.id = b.id"
+                        + " AND a.ROWTIMESTAMP BETWEEN b.ROWTIMESTAMP AND b.ROWTIMESTAMP + INTERVAL '1' SECOND",
+                "SELECT COUNT(*) FROM TABLE(TUMBLE(TABLE shuffled, DESCRIPTOR(ROWTIMESTAMP), INTERVAL '1' SECOND))"
+                        + " GROUP BY window_start, window_end")) {
+            String error = cluster.error(EARLIEST + query + " EMIT CHANGES LIMIT 1");
+            assertTrue(error.contains("SET 'sql.grace.period'"), query + ": " + error);
+        }
+        String unnamed = cluster.error("CREATE STREAM numbered AS " + over);
+        assertTrue(unnamed.contains("SET 'sql.grace.period'"), unnamed);
+        String defaulted = cluster.error("SELECT COUNT(*) OVER (ORDER BY a.ROWTIMESTAMP) FROM shuffled a"
+                + " JOIN shuffled b WITHIN 1 SECOND ON a.id = b.id EMIT CHANGES LIMIT 1");
+        assertTrue(defaulted.contains("GRACE PERIOD 1 MINUTE"), defaulted);
+        assertEquals(3, cluster.rows(over).size());
+        for (String updated : List.of(ranked.formatted("DESC", 1), ranked.formatted("ASC", 2))) {
+            assertEquals(List.of("{'t':2000}"), cluster.texts(EARLIEST + updated + " EMIT CHANGES LIMIT 1"));
+        }
+
+        String grace = EARLIEST + "SET 'sql.grace.period' = '5 s';";
+        cluster.rows(grace + "CREATE STREAM numbered AS " + over);
+        cluster.awaitTexts("SELECT * FROM numbered", "{'t':2000,'n':1}");
+        List<Long> pushed = new ArrayList<>();
+        var failure = cluster.client().run(grace + over + " EMIT CHANGES LIMIT 4", (row, deleted) -> {
+            if (pushed.isEmpty()) {
+                assertDoesNotThrow(
+                        () -> cluster.rows("INSERT INTO shuffled VALUES ('b', 9000), ('b', 1000), ('a', 60000)"));
+            }
+            pushed.add(row.get("t").asLong());
+        });
+        assertEquals(Optional.empty(), failure);
+        assertEquals(List.of(2000L, 9000L, 10000L, 12000L), pushed);
+        cluster.awaitTexts(
+                "SELECT * FROM numbered",
+                "{'t':10000,'n':3}",
+                "{'t':12000,'n':4}",
+                "{'t':2000,'n':1}",
+                "{'t':9000,'n':2}");
+        eventually()
+                .untilAsserted(() ->
+                        assertEquals(1, cluster.queryOf("numbered").get("late").asInt()));
+        cluster.terminateQueryOf("numbered");
+    }
+
+    private void keyLookups() throws Exception {
+        cluster.rows("""
+        CREATE TABLE patrons (id STRING PRIMARY KEY, tier STRING) WITH (partitions=1);
+        CREATE STREAM loans (k STRING KEY, id STRING) WITH (partitions=1);
+        INSERT INTO loans VALUES ('x', 'a');
+        INSERT INTO patrons VALUES ('a', 'a');
+        """);
+        String in = "SELECT k FROM loans WHERE id IN (SELECT id FROM patrons)";
+        for (String query : List.of(
+                in,
+                in + " EMIT CHANGES LIMIT 1",
+                "SELECT k FROM loans WHERE id NOT IN (SELECT id FROM patrons)",
+                "SELECT k FROM loans l WHERE EXISTS (SELECT 1 FROM patrons p WHERE p.id = l.id)",
+                "SELECT k FROM loans l WHERE NOT EXISTS (SELECT 1 FROM patrons p WHERE p.id = l.id)",
+                "SELECT k FROM loans WHERE k = 'y' OR id IN (SELECT id FROM patrons)",
+                "SELECT k, EXISTS (SELECT 1 FROM patrons p WHERE p.id = l.id) FROM loans l",
+                "SELECT k FROM loans l JOIN patrons p ON l.id IS NOT DISTINCT FROM p.id")) {
+            String error = cluster.error(EARLIEST + query);
+            assertTrue(error.contains("rows of patrons that are later"), query + ": " + error);
+        }
+        assertEquals(List.of("{'k':'x'}"), cluster.texts("SET 'sql.join.rows' = 'current';" + in));
+        assertEquals(List.of("{'k':'x'}"), cluster.texts("SELECT k FROM loans WHERE id IN (SELECT tier FROM patrons)"));
+        assertEquals(List.of("{'id':'a'}"), cluster.texts("SELECT id FROM patrons WHERE id IN (SELECT id FROM loans)"));
+    }
+
+    private void joinUsing() throws Exception {
+        cluster.rows("""
+        CREATE TABLE owners (id STRING PRIMARY KEY, tier STRING) WITH (partitions=1);
+        CREATE TABLE homes (id STRING PRIMARY KEY, city STRING) WITH (partitions=1);
+        """);
+        for (String create : List.of(
+                "CREATE STREAM housed AS SELECT tier FROM owners JOIN homes USING (id)",
+                "CREATE TABLE housed AS SELECT id, tier, city FROM owners FULL JOIN homes USING (id)")) {
+            String error = cluster.error(create);
+            assertTrue(error.contains("instead of USING"), create + ": " + error);
+        }
     }
 
     /** At 3000, member 1 is deleted and member 2 leaves the filter. Member 3 is the last record. */

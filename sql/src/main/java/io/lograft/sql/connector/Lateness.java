@@ -38,7 +38,7 @@ public final class Lateness implements Serializable {
     /** Null unless all of the source's rows go to one window operator. */
     private @Nullable GroupWindowAssigner<?> windows;
 
-    /** @param grace empty if the query has neither KSQL's windows nor its joins */
+    /** @param grace empty if none of the query's operators drops late records */
     Lateness(Optional<Duration> grace, int watermarkField) {
         this.watermarkField = watermarkField;
         graceMs = grace.orElse(Duration.ZERO).toMillis();

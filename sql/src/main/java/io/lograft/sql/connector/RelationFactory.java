@@ -94,7 +94,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                         options.get(START),
                         options.get(END),
                         job.get(GROUP),
-                        job.getOptional(GRACE),
+                        () -> job.getOptional(GRACE),
                         job.get(ExecutionConfigOptions.TABLE_EXEC_SOURCE_IDLE_TIMEOUT)),
                 context.getPhysicalRowDataType(),
                 job.get(EXACT));
@@ -121,5 +121,10 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
     /** Empty for one of Flink's own sources. */
     public static Optional<Relation> relationOf(DynamicTableSource source) {
         return source instanceof RelationSource own ? Optional.of(own.relation()) : Optional.empty();
+    }
+
+    /** Whether the source reads a stream without an end, so that its records can be late. */
+    public static boolean followsStream(DynamicTableSource source) {
+        return source instanceof RelationSource own && own.followsStream();
     }
 }

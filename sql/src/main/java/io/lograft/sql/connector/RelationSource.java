@@ -47,6 +47,10 @@ final class RelationSource
         return read.relation();
     }
 
+    boolean followsStream() {
+        return !read.relation().table() && !read.bounded();
+    }
+
     @Override
     public ChangelogMode getChangelogMode() {
         return read.relation().table() && !read.bounded() ? ChangelogMode.upsert() : ChangelogMode.insertOnly();

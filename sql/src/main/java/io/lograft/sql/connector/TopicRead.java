@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Supplier;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.connector.kafka.source.KafkaSource;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  *
  * @param end empty if the read is unbounded
  * @param group empty if no offsets are committed
+ * @param grace known only once the query is optimized
  */
 record TopicRead(
         Relation relation,
@@ -34,7 +36,7 @@ record TopicRead(
         Map<String, String> start,
         Map<String, String> end,
         String group,
-        Optional<Duration> grace,
+        Supplier<Optional<Duration>> grace,
         Duration idleTimeout) {
     static final String COMMIT_OFFSETS = "commit.offsets.on.checkpoint";
 
@@ -51,7 +53,7 @@ record TopicRead(
         Decoding decoding = new Decoding(projection, type, positions, clients);
         // A bounded read has no watermark before its end, so none of its records is late.
         int timeField = bounded() || relation.table() ? -1 : projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
-        Lateness lateness = new Lateness(grace, projection.indexOf(Pseudocolumn.LOGRAFT_WATERMARK));
+        Lateness lateness = new Lateness(grace.get(), projection.indexOf(Pseudocolumn.LOGRAFT_WATERMARK));
         Properties properties = properties();
         var records = environment.fromSource(
                 new TopicSource(
@@ -61,7 +63,9 @@ record TopicRead(
                         positions,
                         clients,
                         timeField < 0 ? Duration.ZERO : idleTimeout),
-                timeField < 0 ? WatermarkStrategy.noWatermarks() : watermarks(timeField, grace.orElse(Duration.ZERO)),
+                timeField < 0
+                        ? WatermarkStrategy.noWatermarks()
+                        : watermarks(timeField, grace.get().orElse(Duration.ZERO)),
                 relation.topic(),
                 decoding.getProducedType());
         var rows = records.transform("count", type, new AfterSource(lateness));

@@ -41,6 +41,7 @@ public final class PlannerRules {
                     FlinkStreamProgram.PHYSICAL_REWRITE(),
                     "old rows",
                     (root, context) -> StreamPhysicalRetractingJoin.whereNeeded(root));
+            streaming.addLast("grace periods", (root, context) -> GracePeriods.require(root));
             calcite.replaceStreamProgram(
                             checked(streaming, FlinkStreamProgram.DEFAULT_REWRITE(), FlinkStreamProgram.LOGICAL()))
                     .replaceBatchProgram(checked(

@@ -31,6 +31,7 @@ public record Session(
 
     public static final String TIME_ZONE = "table.local-time-zone";
 
+    static final String GRACE_PERIOD = "sql.grace.period";
     static final String PARALLELISM = "parallelism.default";
     static final String RUNTIME_MODE = "execution.runtime-mode";
 
@@ -53,6 +54,7 @@ public record Session(
             List.of("streaming", "batch"));
 
     private static final Set<String> DURATIONS = Set.of(
+            GRACE_PERIOD,
             "execution.checkpointing.interval",
             "execution.checkpointing.timeout",
             "table.exec.source.idle-timeout",
@@ -83,7 +85,7 @@ public record Session(
         if (name.equals(PARALLELISM) && !value.matches("[1-9][0-9]{0,2}")) {
             throw invalid(name, typed, "a number within 1..999");
         }
-        if (DURATIONS.contains(name) && !isDuration(value, name.startsWith("table."))) {
+        if (DURATIONS.contains(name) && !isDuration(value, !name.startsWith("execution."))) {
             throw invalid(name, typed, "a duration such as '10 s'");
         }
         if (choices == null && !DURATIONS.contains(name) && !name.equals(PARALLELISM) && !name.startsWith("table.")) {

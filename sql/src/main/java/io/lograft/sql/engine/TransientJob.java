@@ -175,7 +175,7 @@ final class TransientJob implements AutoCloseable {
         if (progress.late() > reportedLate) {
             reportedLate = progress.late();
             out.warning("records that arrived after the grace period, and may be missing from the result: "
-                    + reportedLate + "; give a longer GRACE PERIOD");
+                    + reportedLate + "; give a longer GRACE PERIOD or sql.grace.period");
         }
         long added = progress.skipped() - reportedSkipped;
         if (added <= 0) {

@@ -207,6 +207,10 @@ final class PersistentPlan {
     }
 
     StoredQuery stored(String id, String sink, @Nullable Relation created, String plan) {
+        // The optimizer may have chosen the session's grace period, and a stored plan is not optimized again.
+        flink.getConfig()
+                .getOptional(RelationFactory.GRACE)
+                .ifPresent(grace -> options.put(RelationFactory.GRACE.key(), grace.toMillis() + " ms"));
         return new StoredQuery(
                 id,
                 call.statement().text(),

@@ -120,6 +120,9 @@ public final class QueryTranslator {
         if (!context.exact) {
             options.put(RelationFactory.EXACT.key(), "false");
         }
+        if (timing.hasDefaultGrace()) {
+            options.put(Translation.DEFAULT_GRACE.key(), "true");
+        }
         if (sink.timesDeletions()) {
             options.put(Operators.TIMES_DELETIONS.key(), "true");
             // A mini-batch would merge the changes of a key, and has another operator.

@@ -42,6 +42,10 @@ final class Timing {
         timed = true;
     }
 
+    boolean hasDefaultGrace() {
+        return timed && declared.isEmpty();
+    }
+
     Optional<Duration> grace() {
         if (!declared.isEmpty()) {
             return Optional.of(Collections.max(declared));

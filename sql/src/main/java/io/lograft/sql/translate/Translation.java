@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.flink.configuration.ConfigOption;
+import org.apache.flink.configuration.ConfigOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,10 @@ public record Translation(
         Map<String, String> operators,
         Result result,
         List<String> notices) {
+    /** Among the operators' options: whether the query has windows or joins, none of which gives a GRACE PERIOD. */
+    public static final ConfigOption<Boolean> DEFAULT_GRACE =
+            ConfigOptions.key("table.optimizer.default-grace").booleanType().defaultValue(false);
+
     /**
      * What the sink needs to know.
      *

@@ -100,8 +100,9 @@ final class GracePeriods {
 
     /** Flink's own tables declare their watermarks, and no record of a bounded read is late. */
     private static boolean followsStream(RelNode node) {
-        return node instanceof TableScan scan && scan.getTable() instanceof TableSourceTable source
-                ? RelationFactory.followsStream(source.tableSource())
-                : node.getInputs().stream().anyMatch(GracePeriods::followsStream);
+        if (node instanceof TableScan scan && scan.getTable() instanceof TableSourceTable source) {
+            return RelationFactory.followsStream(source.tableSource());
+        }
+        return node.getInputs().stream().anyMatch(GracePeriods::followsStream);
     }
 }

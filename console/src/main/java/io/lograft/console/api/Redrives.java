@@ -50,7 +50,8 @@ final class Redrives {
                     ErrorCode.THROTTLED, "this node is already redriving dead letters; retry when that has ended");
         }
         running = true;
-        return CompletableFuture.supplyAsync(() -> redrive(client, query), thread)
+        return CompletableFuture.completedFuture(query)
+                .thenApplyAsync(asked -> redrive(client, asked), thread)
                 .whenCompleteAsync((done, failure) -> running = false, loop);
     }
 

@@ -122,7 +122,8 @@ final class ConnectIT {
                 .expect(1)
                 .json();
         assertEquals(
-                Set.of("tasks.max", "topic"), report.getAsJsonObject("errors").keySet());
+                Set.of("file", "tasks.max", "topic"),
+                report.getAsJsonObject("errors").keySet());
         workspace.start("./lograft connect status invalid").expect(5);
     }
 

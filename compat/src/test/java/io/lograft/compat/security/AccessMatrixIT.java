@@ -91,6 +91,8 @@ class AccessMatrixIT {
     static void start(@TempDir Path directory) throws Exception {
         cluster = new SecureCluster(1, directory);
         cluster.createUser("salted", "a long password");
+        // Otherwise the probe would be the last administrator, which may not delete its own ACLs.
+        cluster.createUser("admin", "another long password");
         user = cluster.withCertificate(USER);
         anonymous = cluster.anonymous();
         orders = cluster.nodes.createTopic("orders", 1).id();

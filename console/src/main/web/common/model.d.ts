@@ -30,7 +30,17 @@ export interface SchemaVersion {
   registered: { id: number; schema?: { type: string; text: string; references: { name: string; subject: string; version: number }[] } };
 }
 export interface Progress { scanned: number }
-export interface SearchEnd extends Progress { more: boolean; remaining: number; stoppedAfter: string | null; unread: number; next: string }
+export interface SearchEnd extends Progress {
+  more: boolean;
+  remaining: number;
+  stoppedAfter: string | null;
+  unread: number;
+  offsets: number;
+  heldBack: number;
+  encoded: number;
+  topicId: string;
+  next: string;
+}
 export type SearchLine = Message | { progress: Progress } | { done: SearchEnd } | { warning: string };
 
 export interface Lag { lag: number | null; lagAtLeast: number }

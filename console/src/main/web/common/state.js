@@ -45,6 +45,17 @@ export function useTask() {
   return task;
 }
 
+/** The age of the last response, which is late when the next one is overdue. @param {number} intervalMs */
+export function useAge(intervalMs) {
+  const age = shallowReactive({ atMs: 0, ms: 0, late: false, renew: () => void Object.assign(age, { atMs: Date.now(), ms: 0, late: false }) });
+  const timer = setInterval(() => {
+    age.ms = Date.now() - age.atMs;
+    age.late = age.ms > intervalMs + LATE_MS;
+  }, 1_000);
+  onUnmounted(() => clearInterval(timer));
+  return age;
+}
+
 /**
  * @template T
  * @typedef {object} Poll
@@ -62,27 +73,26 @@ export function useTask() {
  */
 export function usePoll(load, intervalMs) {
   const task = useTask();
-  const latest = shallowReactive({ data: /** @type {T | null} */ (null), atMs: 0, ageMs: 0, late: false });
+  const latest = shallowReactive({ data: /** @type {T | null} */ (null) });
+  const age = useAge(intervalMs);
   const refresh = () => void task.run(async (signal) => {
     const data = await load(AbortSignal.any([signal, AbortSignal.timeout(POLL_LIMIT_MS)]));
-    if (!signal.aborted) Object.assign(latest, { data, atMs: Date.now(), ageMs: 0, late: false });
+    if (signal.aborted) return;
+    latest.data = data;
+    age.renew();
   }, true);
-  function age() {
-    latest.ageMs = Date.now() - latest.atMs;
-    latest.late = latest.ageMs > intervalMs + LATE_MS;
-  }
   function tick() {
     // Repeating a denied request would fill the audit log.
     if (!task.busy && !document.hidden && task.error?.code !== 'NOT_ALLOWED') refresh();
   }
-  const timers = [setInterval(tick, intervalMs), setInterval(age, 1_000)];
+  const timer = setInterval(tick, intervalMs);
   document.addEventListener('visibilitychange', tick);
   onUnmounted(() => {
-    timers.forEach(clearInterval);
+    clearInterval(timer);
     document.removeEventListener('visibilitychange', tick);
   });
   refresh();
-  const isStale = () => latest.data !== null && (task.error !== null || latest.late);
+  const isStale = () => latest.data !== null && (task.error !== null || age.late);
   return {
     get data() {
       return latest.data;
@@ -91,10 +101,10 @@ export function usePoll(load, intervalMs) {
       return isStale() ? null : latest.data;
     },
     get loadedAtMs() {
-      return latest.atMs;
+      return age.atMs;
     },
     get staleMs() {
-      return isStale() ? Math.max(1, latest.ageMs) : 0;
+      return isStale() ? Math.max(1, age.ms) : 0;
     },
     get error() {
       return task.error;

@@ -61,12 +61,15 @@ export const problem = (error, flags = {}) => error && h('div', { class: 'notice
 /** @param {string} text @param {Tone} tone */
 export const notice = (text, tone) => h('div', { class: ['notice', tone], role: 'status' }, withCode(text));
 
+/** @param {number} atMs @param {number} ageMs */
+export const outOfDate = (atMs, ageMs) => h('div', { class: 'notice warn' }, `Out of date: this is the state of ${timeOfDay(atMs)}, ${number(ageMs / 1_000)} s ago.`);
+
 /** The loading, error, stale and loaded states of a request. @template T @param {Poll<T>} poll @param {(data: T) => VNodeChild} render */
 export function loaded(poll, render) {
   if (poll.error?.code === 'NOT_ALLOWED') return [null, empty('You do not have access to this', poll.error.message)];
   return [
     problem(poll.error),
-    poll.staleMs > 0 && h('div', { class: 'notice warn' }, `Out of date: this is the state of ${timeOfDay(poll.loadedAtMs)}, ${number(poll.staleMs / 1_000)} s ago.`),
+    poll.staleMs > 0 && outOfDate(poll.loadedAtMs, poll.staleMs),
     poll.data === null ? !poll.error && loading() : h('div', { class: ['loaded', { stale: poll.staleMs > 0 }] }, [render(poll.data)]),
   ];
 }

@@ -6,7 +6,7 @@ import { count, formatted, indent, number, preview, size, time } from '../common
 import { invalid, OFFSET_MAX, utcTime, whole } from '../common/parse.js';
 import { parameter, setParameters } from '../common/route.js';
 import { useTask } from '../common/state.js';
-import { badge, button, card, empty, loading, muted, notice, problem, table } from '../common/ui.js';
+import { badge, button, card, empty, loading, muted, notice, outOfDate, problem, table } from '../common/ui.js';
 import { readPage, useSearch } from './record-search.js';
 
 /** @import {Decoded, Message} from '../common/model.js' */
@@ -17,6 +17,8 @@ const STARTS = [['newest', 'Newest'], ['earliest', 'Oldest'], ['offset', 'From o
 
 /** @type {[string, string][]} */
 const ISOLATIONS = [['', 'Committed only'], ['read_uncommitted', 'Also uncommitted']];
+
+const UNCOMMITTED = 'Choose “Also uncommitted” to include the records of open and aborted transactions.';
 
 const linked = () => ({ from: parameter('from') || 'newest', at: parameter('at'), partition: parameter('partition'), filter: parameter('filter'), isolation: parameter('isolation') });
 
@@ -79,11 +81,12 @@ function useOpenRecord(topic, shown) {
 /** @param {string} topic @param {() => number} produced changes when this page has produced a record */
 export function messageBrowser(topic, produced) {
   const values = reactive({ from: '', offset: '', time: '', partition: '', filter: '', isolation: '' });
-  const { task, found, ...pages } = useSearch();
+  const { task, found, age, ...pages } = useSearch();
   const typing = useTask();
   const open = useOpenRecord(topic, () => found.messages);
   const decoding = useDecoding(() => (open.message.value && !found.messages.includes(open.message.value) ? [open.message.value, ...found.messages] : found.messages));
   const tails = () => linked().from === 'tail';
+  const isStale = () => found.tailing && found.end !== null && (age.late || task.error !== null);
 
   function search() {
     const { from, at, partition, filter, isolation } = linked();
@@ -103,20 +106,29 @@ export function messageBrowser(topic, produced) {
 
   function status() {
     const rest = tails() ? found.passedOver > 0 && `${count(found.passedOver, 'offset')} skipped to keep up` : found.end?.more && `${count(found.end.remaining, 'offset')} to go`;
-    return (found.end || found.scanned > 0) && muted([`${number(found.messages.length)} shown`, `${count(found.scanned, 'record')} read`, rest].filter(Boolean).join(' · '));
+    const held = tails() && found.end?.heldBack && `${count(found.end.heldBack, 'offset')} held back by an open transaction`;
+    return (found.end || found.scanned > 0) && muted([`${number(found.messages.length)} shown`, `${count(found.scanned, 'record')} read`, rest, held].filter(Boolean).join(' · '));
   }
 
   function nothing() {
     const { end } = found;
     if (task.error) return null;
     if (task.busy && !end) return loading('Searching');
-    if (found.tailing) return loading('Waiting for new records');
+    if (found.tailing) return loading(isStale() ? 'Waiting for the node to respond' : 'Waiting for new records');
     if (!end || tails()) return empty('Stopped', 'Search again to continue.');
     if (end.unread) return empty('Some records could not be read', 'The message above has the cause. Search again when it is repaired.');
     if (end.more) return empty('No match so far', 'Continue the search, or narrow it to a partition, an offset or a time.');
+    if (end.heldBack) return empty('Some records are held back', `The search ended at an open transaction. ${UNCOMMITTED}`);
+    if (end.encoded) return empty('No match in the stored bytes', 'The decoded form of a record may still contain this text.');
     if (found.cursors.length > 1) return empty('No further records', 'The search has reached its end.');
-    if (linked().filter) return empty('No record matches', 'The search has read everything from its start, and no record contains this text.');
-    return empty('No records', linked().at || found.warnings.length ? 'There are none to show from this start.' : 'There are none yet, or all were deleted.');
+    const { filter, isolation } = linked();
+    if (end.offsets && !end.scanned) {
+      return isolation
+        ? empty('No records', `The search covered ${count(end.offsets, 'offset')}, and found only transaction markers or the gaps of compaction.`)
+        : empty('No committed records', `The search covered ${count(end.offsets, 'offset')}, and found only aborted records, transaction markers or the gaps of compaction. ${UNCOMMITTED}`);
+    }
+    if (filter) return empty('No record matches', `The search has read everything from its start, and no ${isolation ? '' : 'committed '}record contains this text.`);
+    return empty('No records', linked().at || linked().partition ? 'There are none to show from this start.' : 'There are none yet, or all were deleted.');
   }
 
   const results = () => table('Messages', found.messages, [
@@ -145,12 +157,16 @@ export function messageBrowser(topic, produced) {
       (task.busy || found.tailing) && button('Stop', pages.stop),
     ], { class: 'toolbar' }),
     problem(typing.error ?? task.error ?? open.task.error ?? decoding.task.error),
+    isStale() && outOfDate(age.atMs, age.ms),
+    found.recreated && notice('The topic was deleted and created again. The tail has continued at the start of the new one.', 'warn'),
+    found.encoded > 0 && notice(`${count(found.encoded, 'record')} without a match may be encoded with a schema. The search reads the stored bytes, so it can miss numbers and field names `
+      + 'that the decoded JSON has. To search that, use SQL or `lograft consume --decode`.', 'warn'),
     found.warnings.map((warning) => notice(warning, 'warn')),
     !tails() && found.end?.stoppedAfter && notice(`The search stopped after ${found.end.stoppedAfter}, with ${count(found.end.remaining, 'offset')} to go.`, 'warn'),
     h('div', { class: ['browser', { split: open.message.value }] }, [
       card('Messages', found.messages.length ? results() : nothing(), [
         status(),
-        found.tailing && (task.error || found.end?.unread ? badge('interrupted', 'warn') : found.end && badge('live', 'good')),
+        found.tailing && (task.error || isStale() || found.end?.unread ? badge('interrupted', 'warn') : found.end && badge('live', 'good')),
         pager(),
       ]),
       open.message.value && details(open.message.value, decoding.of.bind(null, open.message.value), () => setParameters({ record: '' })),

@@ -1,20 +1,23 @@
 // The pages of a search, and the tail of a topic. The node bounds each request, and says where the next one begins.
 import { onUnmounted, shallowReactive } from '../lib/vue.js';
 import { stream } from '../common/api.js';
-import { useTask } from '../common/state.js';
+import { useAge, useTask } from '../common/state.js';
 
 /** @import {Query} from '../common/api.js' */
 /** @import {Message, SearchEnd, SearchLine} from '../common/model.js' */
 
 const LIMIT = 100;
 const TAIL_MS = 1_000;
+/** Above the time that the node allows itself for a page. */
+const PAGE_LIMIT_MS = 60_000;
 const PAGES_MAX = 1_000;
 const WARNINGS_MAX = 10;
 
 /** @param {Query} query @param {string | null} next @param {AbortSignal} signal @param {(scanned: number) => void} [onProgress] */
 export async function readPage(query, next, signal, onProgress) {
   const page = { messages: /** @type {Message[]} */ ([]), warnings: /** @type {string[]} */ ([]), end: /** @type {SearchEnd | null} */ (null) };
-  await stream('records', { method: 'POST', query: { limit: LIMIT, ...query }, body: { next }, signal }, (/** @type {SearchLine[]} */ lines) => {
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(PAGE_LIMIT_MS)]);
+  await stream('records', { method: 'POST', query: { limit: LIMIT, ...query }, body: { next }, signal: limited }, (/** @type {SearchLine[]} */ lines) => {
     for (const line of lines) {
       if ('record' in line) page.messages.push(line);
       if ('warning' in line && page.warnings.length < WARNINGS_MAX) page.warnings.push(line.warning);
@@ -27,6 +30,7 @@ export async function readPage(query, next, signal, onProgress) {
 
 export function useSearch() {
   const task = useTask();
+  const age = useAge(TAIL_MS);
   const found = shallowReactive({
     messages: /** @type {Message[]} */ ([]),
     warnings: /** @type {string[]} */ ([]),
@@ -35,6 +39,8 @@ export function useSearch() {
     cursors: /** @type {(string | null)[]} */ ([]),
     scanned: 0,
     passedOver: 0,
+    encoded: 0,
+    recreated: false,
     tailing: false,
   });
   /** @type {Query} */
@@ -52,7 +58,7 @@ export function useSearch() {
   function reset(cursors) {
     stop();
     task.error = null;
-    Object.assign(found, { messages: [], warnings: [], end: null, cursors: cursors.slice(-PAGES_MAX), scanned: 0, passedOver: 0 });
+    Object.assign(found, { messages: [], warnings: [], end: null, cursors: cursors.slice(-PAGES_MAX), scanned: 0, passedOver: 0, encoded: 0, recreated: false });
   }
 
   /** @param {(string | null)[]} cursors */
@@ -60,7 +66,7 @@ export function useSearch() {
     reset(cursors);
     void task.run(async (signal) => {
       const page = await readPage(query, cursors.at(-1) ?? null, signal, (scanned) => (found.scanned = scanned));
-      Object.assign(found, page, { scanned: page.end?.scanned });
+      Object.assign(found, page, { scanned: page.end?.scanned, encoded: page.end?.encoded });
     });
   }
 
@@ -71,8 +77,11 @@ export function useSearch() {
     await task.run(async (signal) => {
       own = signal;
       const { messages, warnings, end } = await readPage({ ...query, from: 'new' }, found.end?.next ?? null, signal);
+      if (!end) return;
+      if (found.end && found.end.topicId !== end.topicId) Object.assign(found, { messages: [], recreated: true });
       if (messages.length) found.messages = [...messages, ...found.messages].slice(0, LIMIT);
-      Object.assign(found, { warnings, end, scanned: found.scanned + (end?.scanned ?? 0), passedOver: found.passedOver + (end?.remaining ?? 0) });
+      Object.assign(found, { warnings, end, scanned: found.scanned + end.scanned, passedOver: found.passedOver + end.remaining, encoded: found.encoded + end.encoded });
+      age.renew();
     }, true);
     if (own?.aborted) return;
     found.tailing = task.error?.code !== 'NOT_ALLOWED';
@@ -82,6 +91,7 @@ export function useSearch() {
   return {
     task,
     found,
+    age,
     stop,
     /** @param {Query} wanted */
     start(wanted) {

@@ -109,7 +109,7 @@ public final class ConsoleApi {
         searches++;
         out.onClosed(() -> searches--);
         return with(access, plan::resolve).thenAccept(ranges -> {
-            ranges.warnings().forEach(out::warn);
+            ranges.warnings(plan.follows()).forEach(out::warn);
             if (plan.isTail()) {
                 new RecordTail(plan, out, loop).start(access.net(), ranges);
             } else {

@@ -1,9 +1,11 @@
 package io.lograft.console.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import io.lograft.base.Clock;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
+import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.schema.Frame;
 import io.lograft.schema.ParsedSchemas;
 import io.lograft.schema.SchemaSource;
@@ -56,6 +58,20 @@ final class Decoding {
         return Map.of(
                 "parts",
                 parts.valueStream().map(new Decoding(registry, clock)::decode).toList());
+    }
+
+    /** Judges by the first bytes, and does not block. */
+    static boolean namesSchema(ReceivedRecord record) {
+        return isFramed(record.getValue())
+                || isFramed(record.getKey())
+                || record.getHeadersList().stream()
+                        .anyMatch(header -> header.getName().equals(Frame.VALUE_HEADER)
+                                || header.getName().equals(Frame.KEY_HEADER));
+    }
+
+    private static boolean isFramed(ByteString bytes) {
+        return Frame.isFramed(bytes.substring(0, Math.min(bytes.size(), Frame.PREFIX_BYTES_MAX))
+                .asReadOnlyByteBuffer());
     }
 
     private Decoded decode(JsonNode part) {

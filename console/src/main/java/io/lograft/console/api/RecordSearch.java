@@ -43,6 +43,10 @@ final class RecordSearch {
      * @param remaining how many offsets of the readable partitions this page does not cover
      * @param stoppedAfter the limit that ended the search before the page was full
      * @param unread how many partitions could not be read
+     * @param offsets how many the readable partitions have from this page on, with or without a record
+     * @param heldBack how many further offsets open transactions hold back
+     * @param encoded how many records did not match and seem to name a schema, so that their JSON might match
+     * @param topicId changes if the topic is deleted and created again
      * @param next the cursor of the following page
      */
     record Done(
@@ -52,6 +56,10 @@ final class RecordSearch {
             long remaining,
             @Nullable String stoppedAfter,
             int unread,
+            long offsets,
+            long heldBack,
+            long encoded,
+            String topicId,
             String next) {}
 
     private final SearchPlan plan;
@@ -68,6 +76,7 @@ final class RecordSearch {
     private long scanned;
     private long scannedBytes;
     private long matched;
+    private long encoded;
     private boolean ended;
 
     RecordSearch(
@@ -133,6 +142,8 @@ final class RecordSearch {
                 if (scan.hasSpaceFor(record.getOffset())) {
                     matches.offer(scan.partition(), record, rank);
                 }
+            } else if (Decoding.namesSchema(record)) {
+                encoded++;
             }
         }
         finishAtLimit();
@@ -193,6 +204,10 @@ final class RecordSearch {
                         remaining,
                         remaining > 0 && lines.size() < plan.limit() ? limit : null,
                         unread.size() + ranges.offline().size(),
+                        ranges.offsets(),
+                        ranges.heldBack(),
+                        encoded,
+                        ranges.cursor().topicId(),
                         next()))));
     }
 
@@ -218,7 +233,7 @@ final class RecordSearch {
                     range.partition(),
                     plan.follows() ? followed : scan(range.partition()).position());
         }
-        return plan.cursor().movedTo(positions, ranges.partitions());
+        return ranges.cursor().movedTo(positions, ranges.partitions());
     }
 
     private void fail(LograftException why) {

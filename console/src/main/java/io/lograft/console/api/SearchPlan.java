@@ -6,6 +6,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
 import io.lograft.client.Admin;
 import io.lograft.client.OffsetAndTimestamp;
+import io.lograft.client.TopicDescription;
 import io.lograft.diagnostics.lag.LogRanges;
 import io.lograft.proto.v1.PartitionStart;
 import io.lograft.proto.v1.SubscribeRequest;
@@ -45,14 +46,22 @@ record SearchPlan(
      * @param partitions how many the topic has
      * @param offline the requested partitions without a leader
      * @param heldBack how many offsets it leaves out because of open transactions
+     * @param cursor the plan's, in the topic as it is now
      */
-    record Ranges(int partitions, List<Range> readable, List<Integer> offline, long heldBack) {
-        List<String> warnings() {
+    record Ranges(int partitions, List<Range> readable, List<Integer> offline, long heldBack, Cursor cursor) {
+        long offsets() {
+            return readable.stream()
+                    .mapToLong(range -> range.end() - range.first())
+                    .sum();
+        }
+
+        /** A follower would be warned of every short transaction. */
+        List<String> warnings(boolean follows) {
             List<String> warnings = new ArrayList<>();
             if (!offline.isEmpty()) {
                 warnings.add(unread(offline, "there is no leader; see the cluster's health"));
             }
-            if (heldBack > 0) {
+            if (heldBack > 0 && !follows) {
                 warnings.add("offsets that an open transaction holds back: " + heldBack
                         + "; include uncommitted records to see them");
             }
@@ -116,11 +125,15 @@ record SearchPlan(
                         "topic " + Values.shown(topic) + " has no partition " + partition + "; give 0 to "
                                 + (count - 1));
             }
+            if (cursor.isOfAnother(described) && !follows()) {
+                throw Query.invalid("topic " + Values.shown(topic)
+                        + " was deleted and created again since the previous page; start the search again");
+            }
             return LogRanges.of(admin, List.of(described), id -> partition < 0 || id.partition() == partition)
                     .thenCompose(all -> (readCommitted ? all.committed(admin) : CompletableFuture.completedFuture(all))
                             .thenCombine(
                                     times(admin, all),
-                                    (logs, times) -> ranges(logs, times, count, all.total() - logs.total())));
+                                    (logs, times) -> ranges(logs, times, described, all.total() - logs.total())));
         });
     }
 
@@ -131,7 +144,9 @@ record SearchPlan(
     }
 
     private Ranges ranges(
-            LogRanges logs, Map<TopicPartition, OffsetAndTimestamp> times, int partitions, long heldBack) {
+            LogRanges logs, Map<TopicPartition, OffsetAndTimestamp> times, TopicDescription described, long heldBack) {
+        int partitions = described.partitions().size();
+        Cursor current = cursor.in(described);
         List<Range> readable = new ArrayList<>();
         List<Integer> offline = new ArrayList<>();
         for (int index = Math.max(0, partition); index < (partition < 0 ? partitions : partition + 1); index++) {
@@ -142,18 +157,18 @@ record SearchPlan(
             } else {
                 OffsetAndTimestamp timed = times.get(id);
                 long wanted = from.equals("time") ? (timed == null ? end : timed.offset()) : at;
-                readable.add(range(index, Math.min(end, logs.starts().getOrDefault(id, 0L)), end, wanted));
+                readable.add(range(current, index, Math.min(end, logs.starts().getOrDefault(id, 0L)), end, wanted));
             }
         }
-        return new Ranges(partitions, readable, offline, follows() ? 0 : heldBack);
+        return new Ranges(partitions, readable, offline, heldBack, current);
     }
 
-    private Range range(int index, long start, long end, long wanted) {
+    private Range range(Cursor current, int index, long start, long end, long wanted) {
         if (from.equals("newest")) {
-            return new Range(index, start, within(cursor.offset(index).orElse(end), start, end));
+            return new Range(index, start, within(current.offset(index).orElse(end), start, end));
         }
-        long unnamed = follows() && !cursor.predates(index) ? end : wanted;
-        return new Range(index, within(cursor.offset(index).orElse(unnamed), start, end), end);
+        long unnamed = follows() && !current.predates(index) ? end : wanted;
+        return new Range(index, within(current.offset(index).orElse(unnamed), start, end), end);
     }
 
     private static long within(long offset, long start, long end) {

@@ -165,7 +165,7 @@ class ConsoleApiTest {
         assertEquals(newestFirst, allPages("&limit=70"));
         assertEquals(
                 newestFirst.stream().filter(value -> value.startsWith("n7")).toList(), allPages("&limit=4&filter=N7"));
-        for (String malformed : List.of("{\"next\":\"1,x\"}", "{\"next\":[]}", "[", "null")) {
+        for (String malformed : List.of("{\"next\":\"1,x\"}", "{\"next\":\"id:1,x\"}", "{\"next\":[]}", "[", "null")) {
             assertEquals(400, node.post(RECORDS, malformed).status(), malformed);
         }
     }

@@ -2,6 +2,7 @@
 const WHOLE = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 const COMPACT = new Intl.NumberFormat('en-US', { notation: 'compact', maximumFractionDigits: 1 });
 const HEX_ROW = 16;
+const NAMES_MAX = 10;
 
 /** @param {number | null} value */
 export const number = (value) => (value === null ? 'unknown' : WHOLE.format(value));
@@ -14,6 +15,9 @@ export const compact = (value) => COMPACT.format(value);
 
 /** @param {number} value @param {string} noun */
 export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
+
+/** The first few, and how many more there are. @param {string[]} names */
+export const some = (names) => names.slice(0, NAMES_MAX).join(', ') + (names.length > NAMES_MAX ? ` and ${number(names.length - NAMES_MAX)} more` : '');
 
 /** @param {number} value */
 export function size(value) {

@@ -21,6 +21,7 @@ export const FLAGS = {
   schemas: 'Copy schemas',
   truncate: 'Delete local records that never reached the source',
   force: 'Force',
+  'delete-topics': 'Also delete the mirrored topics',
   'keep-deleted-keys': 'Keep keys that the source may have deleted',
   'skip-deleted-records': 'Skip records that the source has deleted',
 };

@@ -1,7 +1,9 @@
 // The cluster links, and the topics of one.
+import { h, reactive } from '../lib/vue.js';
 import { call } from '../common/api.js';
-import { confirmChange } from '../common/dialog.js';
-import { atLeast, count, number, size, word } from '../common/format.js';
+import { confirmChange, openDialog } from '../common/dialog.js';
+import { checkbox } from '../common/form.js';
+import { atLeast, count, number, size, some, word } from '../common/format.js';
 import { filterBox, matchesFilter, noMatch, usePagedTable } from '../common/list.js';
 import { href, parameter } from '../common/route.js';
 import { usePoll, useTask } from '../common/state.js';
@@ -95,16 +97,30 @@ export function linkScreen() {
     },
   });
 
-  const remove = () => confirmChange({
-    title: `Delete link ${name}`,
-    text: 'The link and its credentials are deleted, and promoted topics stay. Topics that it still mirrors must be promoted first.',
-    action: 'Delete',
-    async submit() {
-      await call('LinkService/DeleteLink', { name });
-      location.hash = href('links');
-      return `Deleted link ${name}.`;
-    },
-  });
+  function remove() {
+    const values = reactive({ deletes: '' });
+    const mirrored = () => state.data?.[0]?.topics.filter((topic) => !isPromoted(topic)).map((topic) => topic.name) ?? [];
+    const deletesTopics = () => Boolean(values.deletes) && mirrored().length > 0;
+    openDialog({
+      title: `Delete link ${name}`,
+      flags: FLAGS,
+      content: () => mirrored().length > 0 && [
+        h('p', `The link still mirrors ${some(mirrored())}. Promote the topics that you want to keep first.`),
+        checkbox(FLAGS['delete-topics'], values, 'deletes'),
+      ],
+      action: () => 'Delete',
+      danger: () => 'The link and its credentials are deleted, and promoted topics stay.'
+        + (deletesTopics() ? ` This cluster also loses ${count(mirrored().length, 'mirrored topic')} with all records. The source is not changed.` : ''),
+      get name() {
+        return deletesTopics() ? name : undefined;
+      },
+      async submit() {
+        await call('LinkService/DeleteLink', { name, deleteTopics: deletesTopics() });
+        location.hash = href('links');
+        return `Deleted link ${name}.`;
+      },
+    });
+  }
 
   /** @param {LinkStatus} status @param {Mirror[]} topics */
   const list = (status, topics) => (topics.length

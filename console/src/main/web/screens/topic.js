@@ -6,9 +6,10 @@ import { count, number, toBase64 } from '../common/format.js';
 import { usePagedTable } from '../common/list.js';
 import { headers, whole } from '../common/parse.js';
 import { href, parameter } from '../common/route.js';
-import { part, usePoll } from '../common/state.js';
+import { part, usePoll, useTask } from '../common/state.js';
 import { button, card, dangerButton, empty, heading, loaded, notice, tabs } from '../common/ui.js';
 import { messageBrowser } from './messages.js';
+import { topicLoss } from './topic-deletion.js';
 import { topicSettings } from './topic-settings.js';
 import { topicStorage } from './topic-storage.js';
 import { isInternal, replicationBadge } from './topics.js';
@@ -43,11 +44,13 @@ function produce(topic, onProduced) {
   });
 }
 
-/** @param {string} name */
-function deleteTopic(name) {
+/** @param {string} name @param {AbortSignal} signal */
+async function deleteTopic(name, signal) {
+  const text = await topicLoss(name);
+  if (signal.aborted) return;
   confirmChange({
     title: 'Delete the topic?',
-    text: `All records of ${name} are deleted, also those in tiered storage.`,
+    text,
     action: 'Delete',
     name,
     async submit() {
@@ -74,6 +77,7 @@ export function topicScreen() {
   const name = parameter('name');
   const detail = usePoll((signal) => /** @type {Promise<TopicDetail>} */ (request('topic', { query: { name }, signal })), 3_000);
   const changes = reactive({ produced: 0 });
+  const deletion = useTask();
   const pagedTable = usePagedTable();
   const tab = () => parameter('tab') || 'messages';
   /** @param {TopicDetail} topic */
@@ -90,7 +94,7 @@ export function topicScreen() {
     if (detail.error?.code === 'UNKNOWN_TOPIC') return [heading(name, 'Topic'), empty('This topic does not exist', detail.error.message)];
     return [
       heading(name || 'Topic', detail.current ? summary(detail.current) : 'Topic', isInternal(name) ? [] : [
-        dangerButton('Delete topic', () => deleteTopic(name)),
+        dangerButton('Delete topic', () => deletion.run((signal) => deleteTopic(name, signal))),
         button('Produce record', () => produce(name, () => changes.produced++), { class: 'primary' }),
       ]),
       isInternal(name) && notice('This topic holds internal state, so the console neither deletes it nor produces to it.', 'plain'),

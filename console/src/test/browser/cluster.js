@@ -82,15 +82,26 @@ export class Cluster {
     }
   }
 
-  /** Runs one of the Java examples against this cluster. */
-  example(name) {
+  /** Runs one of the Java examples, or another program of one file, against this cluster. */
+  example(name, directory = 'examples/java') {
     const classPath = join(launcher(), '../../lib/*');
-    return promisify(execFile)('java', ['-XX:TieredStopAtLevel=1', '-cp', classPath, join(ROOT, `examples/java/${name}.java`), `127.0.0.1:${this.basePort}`]);
+    return promisify(execFile)('java', ['-XX:TieredStopAtLevel=1', '-cp', classPath, join(ROOT, directory, `${name}.java`), `127.0.0.1:${this.basePort}`]);
   }
 
   async kill(...ids) {
     const { nodes } = await this.json('status');
     ids.forEach((id) => process.kill(nodes[id - 1].pid, 'SIGKILL'));
+  }
+
+  /** Runs the checks while the node is stopped, with its connections open. */
+  async whileFrozen(id, checks) {
+    const { pid } = (await this.json('status')).nodes[id - 1];
+    process.kill(pid, 'SIGSTOP');
+    try {
+      await checks();
+    } finally {
+      process.kill(pid, 'SIGCONT');
+    }
   }
 
   /** The file with this name below the cluster's directory. */

@@ -1,30 +1,38 @@
 import { h, ref, shallowRef, watch } from '../lib/vue.js';
-import { holdConnection, stream } from '../common/api.js';
+import { holdConnection, request, stream } from '../common/api.js';
 import { confirmChange } from '../common/dialog.js';
+import { some } from '../common/format.js';
 import { parameter, setParameters } from '../common/route.js';
 import { part, session, usePoll, useTask } from '../common/state.js';
-import { badge, button, card, dangerButton, empty, heading, loaded, loading, muted, problem, table } from '../common/ui.js';
+import { badge, button, card, dangerButton, empty, heading, loaded, loading, muted, notice, problem, table } from '../common/ui.js';
 import { sqlEditor } from './sql-editor.js';
 import { columnsOf, useResults } from './sql-results.js';
+import { topicLoss } from './topic-deletion.js';
+import { isConfirmed, isInternal } from './topics.js';
 
-/** @import {Row, SqlLine, SqlSession} from '../common/model.js' */
+/** @import {Overview, Row, SqlLine, SqlSession} from '../common/model.js' */
 /** @typedef {{text: string, link: string, settings: SqlSession | null}} Draft `link` is the parameter that the text began as */
 
 const QUOTED = /'[^']*'|`[^`]*`|"[^"]*"|--.*|\/\*[^]*?\*\//g;
 const DESTRUCTIVE = /\b(drop|terminate|delete|truncate(?!\s*\()|overwrite|or\s+replace)\b/gi;
+const DELETES_TOPIC = /\bdrop\s+(?:stream|table)\b(?:\s+if\s+exists\b)?([^;]+)\bdelete\s+[^;\s]+/dgi;
+const LOOKUP_LIMIT_MS = 10_000;
 
 /** @type {Record<string, string>} */
 const EFFECTS = {
   DROP: 'DROP removes an object.',
   TERMINATE: 'TERMINATE stops a query, which cannot be resumed.',
-  DELETE: 'DELETE deletes records, or a whole topic.',
+  DELETE: 'DELETE deletes records.',
   TRUNCATE: 'TRUNCATE deletes all rows.',
   OVERWRITE: 'OVERWRITE replaces the existing rows.',
   OR: 'OR REPLACE replaces an object and its query.',
 };
 
-/** @param {string} sql */
-const dangers = (sql) => [...new Set(sql.replace(QUOTED, ' ').match(DESTRUCTIVE)?.map((found) => EFFECTS[found.toUpperCase().split(/\s/)[0]]))];
+/** Blanks out quotes and comments, and keeps the positions of the rest. @param {string} sql */
+const bare = (sql) => sql.replace(QUOTED, (found) => (/^[-/]/.test(found) ? ' ' : '?').repeat(found.length));
+
+/** Of the statements that delete no topic. @param {string} sql */
+const dangers = (sql) => [...new Set(bare(sql).replace(DELETES_TOPIC, '').match(DESTRUCTIVE)?.map((found) => EFFECTS[found.toUpperCase().split(/\s/)[0]]))];
 
 /** What this tab's user has typed and set. It may hold passwords, so it ends with the tab or at a logout. */
 function useDraft() {
@@ -60,6 +68,37 @@ async function rowsOf(sql, signal) {
   return rows;
 }
 
+/** For each statement that deletes a topic, what it loses and the name to type. Never fails. @param {string} sql */
+async function topicDeletions(sql) {
+  const found = [...bare(sql).matchAll(DELETES_TOPIC)];
+  const declared = found.length ? await rowsOf('SHOW STREAMS; SHOW TABLES;', AbortSignal.timeout(LOOKUP_LIMIT_MS)).catch(() => []) : [];
+  return Promise.all(found.map(async ({ index, indices = [] }) => {
+    const statement = `“${sql.slice(...indices[0])}”`;
+    const name = sql.slice(...indices[1]).replace(QUOTED, (quoted) => (/^[-/]/.test(quoted) ? '' : quoted.slice(1, -1))).trim();
+    // An earlier statement may give the name to another topic.
+    const topic = !/\bcreate\b/i.test(bare(sql).slice(0, index))
+      && declared.find((row) => row.kind !== 'TOPIC' && String(row.name).toUpperCase() === name.toUpperCase())?.topic;
+    return typeof topic === 'string'
+      ? { name: topic, text: `${statement} deletes the topic ${topic}. ${await topicLoss(topic)}` }
+      : { name, text: `${statement} deletes the topic of ${name} with all its records. The name of that topic could not be determined.` };
+  }));
+}
+
+/** The SQL server waits for a leader without saying so. @param {Overview | null} cluster */
+function blocker(cluster) {
+  if (!cluster) return false;
+  const offline = [...cluster.topics].sort((a, b) => Number(isInternal(a.name)) - Number(isInternal(b.name)))
+    .flatMap(({ name, partitions }) => partitions.flatMap(({ leader }, index) => (leader < 0 ? [`${name}-${index}`] : [])));
+  if (!isConfirmed(cluster)) return 'The cluster has no controller, so a query may be waiting for a partition without a leader. The overview has the cause.';
+  return offline.length > 0 && `These partitions have no leader: ${some(offline)}. A query that needs one of them waits until it has one. The overview has the cause.`;
+}
+
+/** Only persistent queries have counters. @param {Row} row */
+function withoutNulls(row) {
+  const uncounted = row.type === 'PERSISTENT' ? 'unknown' : 'not counted';
+  return Object.fromEntries(Object.entries(row).map(([name, value]) => [name, value ?? (/^(sink|error)$/.test(name) ? '' : uncounted)]));
+}
+
 /** @param {Row[]} rows @param {() => void} onChanged */
 function queryList(rows, onChanged) {
   if (!rows.length) return empty('No queries are running', 'A query runs until it is terminated if it has `EMIT CHANGES`, or is part of `CREATE STREAM ... AS SELECT`.');
@@ -73,7 +112,7 @@ function queryList(rows, onChanged) {
       return `Terminated ${id}`;
     },
   });
-  return table('Running queries', rows, [
+  return table('Running queries', rows.map(withoutNulls), [
     ...columnsOf(Object.keys(rows[0]), rows).map((column) => (/^(statement|error)$/.test(column.title) ? { ...column, class: 'code wrap' } : column)),
     { title: 'Actions', class: 'controls', cell: (row) => dangerButton('Terminate', () => terminate(String(Object.values(row)[0]))) },
   ]);
@@ -93,6 +132,9 @@ export function sqlScreen() {
   const task = useTask();
   const stopped = ref(false);
   const queries = usePoll((signal) => rowsOf('SHOW QUERIES', signal), 5_000);
+  const cluster = usePoll((signal) => /** @type {Promise<Overview>} */ (request('overview', { signal })), 5_000);
+  const blocked = () => (task.busy || Boolean(queries.data?.length)) && blocker(cluster.current);
+  const asking = useTask();
 
   /** @param {SqlLine[]} lines */
   function take(lines) {
@@ -119,27 +161,42 @@ export function sqlScreen() {
     stopped.value = true;
   }
 
-  function run() {
+  const run = () => asking.run(async (signal) => {
     const sql = draft.value.text;
     // Statements that create something may hold passwords, which must stay out of the browser's history.
     const link = /\b(create|set|define)\b/i.test(sql) ? '' : sql;
     change({ link });
     setParameters({ sql: link });
-    if (!dangers(sql).length) return start(sql);
+    const deletions = await topicDeletions(sql);
+    const effects = [...deletions.map(({ text }) => text), ...dangers(sql)];
+    if (signal.aborted) return;
+    if (!effects.length) return start(sql);
     confirmChange({
       title: 'Run these statements?',
-      text: dangers(sql).join(' '),
+      text: effects.join(' '),
+      name: deletions.length ? [...new Set(deletions.map(({ name }) => name))].join(', ') : undefined,
       action: 'Run',
       async submit() {
         start(sql);
         return 'Started the statements';
       },
     });
+  });
+
+  /** The list of queries comes over the same node and SQL server, so it shows whether they still respond. */
+  function progress() {
+    if (queries.staleMs || (!queries.data && queries.error)) return badge('state unknown', 'warn');
+    return blocked() ? badge('may be waiting', 'warn') : badge(results.isPush() ? 'live' : 'running', 'good');
   }
 
   function nothing() {
     if (task.busy) return loading('Running');
     return !task.error && !stopped.value && empty('No results yet', 'Write a statement, such as `SELECT * FROM orders LIMIT 10`, and run it.');
+  }
+
+  function blockerNotice() {
+    const text = blocked();
+    return text && notice(text, 'warn');
   }
 
   function settings() {
@@ -155,8 +212,8 @@ export function sqlScreen() {
       task.busy && button('Stop', stop),
       button('Run', run, { class: 'primary' }),
     ]),
-    card('Results', [problem(task.error), results.render() ?? nothing()], [
-      task.busy && badge(results.isPush() ? 'live' : 'running', 'good'),
+    card('Results', [problem(task.error ?? asking.error), blockerNotice(), results.render() ?? nothing()], [
+      task.busy && progress(),
       stopped.value && badge('stopped before the end', 'warn'),
     ]),
     settings(),

@@ -22,7 +22,25 @@ test('every statement shows its result, and only a real deletion asks first', as
   await review(page, 'sql-results');
   await type(page, 'DROP STREAM IF EXISTS gone DELETE TOPIC;');
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByRole('dialog')).toContainText('DELETE deletes records, or a whole topic. This cannot be undone.');
+  await expect(page.getByRole('dialog')).toContainText('deletes the topic of gone with all its records. The name of that topic could not be determined. This cannot be undone.');
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Run' })).toBeDisabled();
+});
+
+test("a statement that deletes a topic is named, and needs the topic's name", async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await cluster.createTopic('payments', 1);
+  await page.goto(`${cluster.url}#/sql`);
+  await type(page, "CREATE STREAM s1 (n INT) WITH (kafka_topic = 'payments', value_format = 'JSON'); SHOW STREAMS;");
+  await click(page, 'Run');
+  await expect(rows(page, 'Results')).toContainText(['payments']);
+  await type(page, "SELECT 'drop stream x delete topic' AS a;\ndrop stream /* ; */ `S1` delete topic;");
+  await click(page, 'Run');
+  await expect(dialog.getByRole('status')).toHaveText(
+    '“drop stream /* ; */ `S1` delete topic” deletes the topic payments. All records of payments are deleted, also those in tiered storage. This cannot be undone.');
+  await expect(dialog.getByRole('button', { name: 'Run' })).toBeDisabled();
+  await fill(dialog, 'Type payments to confirm', 'payments');
+  await click(dialog, 'Run');
+  await expect(page.getByText(/dropped stream s1 and topic payments/i)).toBeVisible();
 });
 
 test('the draft and the settings outlast leaving and reloading', async ({ page }) => {

@@ -3,13 +3,14 @@ import { h, reactive, ref, shallowRef, watch } from '../lib/vue.js';
 import { call, request } from '../common/api.js';
 import { openDialog } from '../common/dialog.js';
 import { checkbox, numberInput } from '../common/form.js';
-import { count } from '../common/format.js';
+import { atLeast, count } from '../common/format.js';
 import { whole } from '../common/parse.js';
 import { part, usePoll } from '../common/state.js';
 import { button, card, empty, link, loaded, notice, withLabels } from '../common/ui.js';
 import { messageBrowser } from './messages.js';
 
 /** @import {Redriven, Setting} from '../common/model.js' */
+/** @typedef {{result: Redriven, skips: boolean, left: Redriven | null}} Outcome */
 
 /** @type {Record<string, string>} */
 const FLAGS = {
@@ -19,13 +20,18 @@ const FLAGS = {
 };
 
 /** @param {Redriven} result @param {boolean} skips */
-const remarks = ({ skipped, more, warnings }, skips) => [
+const remarks = ({ skipped, warnings }, skips) => [
   warnings.map((text) => notice(withLabels(text, FLAGS), 'warn')),
   skipped > 0 && notice(skips ? `${count(skipped, 'dead letter')} cannot be returned.` : `It stops at that dead letter. To pass over it, choose “${FLAGS['skip-missing']}”.`, 'warn'),
-  more && notice('The limit was reached, so more may wait for another redrive.', 'plain'),
 ];
 
-/** @param {string} name @param {(result: Redriven, skips: boolean) => void} onDone */
+/** @param {Redriven | null} left a dry run after the redrive, unless that has failed */
+function backlog(left) {
+  const waiting = left ? atLeast(left.returned + left.skipped, !left.more) : 'unknown';
+  return waiting === '0' ? notice('It left no dead letter waiting.', 'plain') : notice(`Dead letters that still waited after it: ${waiting}. Redrive again to see them.`, 'warn');
+}
+
+/** @param {string} name @param {(outcome: Outcome) => void} onDone */
 function redrive(name, onDone) {
   /** @type {Record<string, string>} */
   const values = reactive({ max: '' });
@@ -51,6 +57,7 @@ function redrive(name, onDone) {
         numberInput('At most', values, 'max', { placeholder: '10000' }),
         Object.entries(FLAGS).map(([flag, label]) => checkbox(label, values, flag)),
         result && remarks(result, skips()),
+        result?.more && notice('The limit was reached, so more may wait for another redrive.', 'plain'),
         result && !result.returned && !result.skipped && !result.more && notice('No dead letter waits for a redrive.', 'plain'),
       ];
     },
@@ -70,9 +77,14 @@ function redrive(name, onDone) {
       // A run that fails may have returned some of them.
       forgetPreview();
       running.value = true;
-      const result = await run(exact ? { max: planned.returned } : {}).finally(() => (running.value = false));
-      onDone({ ...result, more: result.more && (planned.more || result.returned < planned.returned) }, skips());
-      return `Returned ${count(result.returned, 'dead letter')}`;
+      try {
+        const result = await run(exact ? { max: planned.returned } : {});
+        const left = await run({ 'dry-run': 'true', 'skip-missing': 'true', max: '' }).catch(() => null);
+        onDone({ result, skips: skips(), left });
+        return `Returned ${count(result.returned, 'dead letter')}`;
+      } finally {
+        running.value = false;
+      }
     },
   });
 }
@@ -84,17 +96,17 @@ export function deadLetters(name) {
     const { entries } = await call('AdminService/DescribeConfig', { resource: { group: name } }, signal);
     return entries.find((setting) => setting.name === 'errors.deadletterqueue.topic.name')?.value ?? '';
   }, 10_000);
-  const last = shallowRef(/** @type {{result: Redriven, skips: boolean} | null} */ (null));
+  const last = shallowRef(/** @type {Outcome | null} */ (null));
   const redrives = ref(0);
-  const start = () => redrive(name, (result, skips) => {
-    last.value = { result, skips };
+  const start = () => redrive(name, (outcome) => {
+    last.value = outcome;
     redrives.value++;
   });
   return () => loaded(topic, (found) => (found
     ? [
         card('Dead-letter topic', [
           h('p', [link(found, 'topic', { name: found }), ' keeps its dead letters after a redrive, and may also hold those of other queues.']),
-          last.value && [notice(`The last redrive returned ${count(last.value.result.returned, 'dead letter')}.`, 'plain'), remarks(last.value.result, last.value.skips)],
+          last.value && [notice(`The last redrive returned ${count(last.value.result.returned, 'dead letter')}.`, 'plain'), remarks(last.value.result, last.value.skips), backlog(last.value.left)],
         ], [button('Redrive', start, { class: 'primary' })]),
         part(found, () => messageBrowser(found, () => redrives.value)),
       ]

@@ -44,6 +44,7 @@ function modal(dialog) {
   const element = shallowRef(/** @type {HTMLDialogElement | null} */ (null));
   const typed = reactive({ name: '' });
   const doubts = shallowRef(/** @type {string[]} */ ([]));
+  const draft = reactive({ edited: false, escaped: false });
   const task = useTask();
   const danger = () => dialog.danger?.();
   const needsCare = () => Boolean(danger()) || doubts.value.length > 0;
@@ -74,8 +75,18 @@ function modal(dialog) {
     onClick: (/** @type {MouseEvent} */ event) => event.detail < 2 && element.value?.querySelector('form')?.reportValidity() && submit(),
   }, dialog.action() + (doubts.value.length ? ' anyway' : ''));
 
-  /** Closing would hide a change that goes on. Without `closedby`, a browser lets a second Escape through. */
-  const heldOpen = () => task.busy && { closedby: 'none', onCancel: (/** @type {Event} */ event) => event.preventDefault() };
+  /** Closing would hide a change in progress, or lose a draft. Without `closedby`, a browser lets a second Escape through. */
+  const heldOpen = () => (task.busy || draft.edited) && {
+    closedby: 'none',
+    onCancel: (/** @type {Event} */ event) => event.preventDefault(),
+    onKeydown: (/** @type {KeyboardEvent} */ event) => void (draft.escaped ||= event.key === 'Escape' && !task.busy),
+  };
+
+  /** Only a dialog with a text area holds enough work to protect. */
+  function onInput() {
+    doubts.value = [];
+    Object.assign(draft, { edited: Boolean(element.value?.querySelector('textarea')), escaped: false });
+  }
 
   return () => h('dialog', { ref: element, onClose: closeDialog, ...heldOpen(), 'aria-label': dialog.title }, [
     form(() => !needsCare() && submit(), [
@@ -85,11 +96,12 @@ function modal(dialog) {
       danger() && h('div', { class: 'notice bad', role: 'status' }, [`${danger()} `, h('strong', 'This cannot be undone.')]),
       danger() && dialog.name !== undefined && input(`Type ${dialog.name} to confirm`, typed, 'name'),
       problem(task.error, dialog.flags),
+      draft.escaped && notice('Your edits are not saved. To discard them, choose Cancel.', 'warn'),
       h('div', { class: 'actions' }, [
         button('Cancel', () => element.value?.close(), { key: 'cancel', disabled: task.busy }),
         needsCare() ? carefulButton() : h('button', { key: 'plain', class: 'primary', disabled: task.busy }, dialog.action()),
       ]),
-    ], { onInput: () => (doubts.value = []) }),
+    ], { onInput }),
   ]);
 }
 

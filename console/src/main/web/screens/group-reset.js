@@ -20,7 +20,17 @@ export function resetOffsets(group, onReset) {
   watch(values, () => (preview.value = { of: '', moves: [] }));
   const isPreviewed = () => preview.value.of === JSON.stringify(values);
   const pagedTable = usePagedTable();
+  /** The node keeps each new offset within its log. @param {(move: Move) => boolean} applies @param {string} why @param {string} where */
+  function adjusted(applies, why, where) {
+    const { length } = preview.value.moves.filter(applies);
+    return length > 0 && notice(`In ${count(length, 'partition')}, ${why}. The new offset there is the ${where} of the log.`, 'warn');
+  }
   const moves = () => [
+    values.to === 'time' && adjusted((move) => move.lag === 0, 'no record is at or after this time', 'end'),
+    values.to === 'offset' && [
+      adjusted((move) => move.offset < Number(values.offset), `offset ${values.offset.trim()} is beyond the end`, 'end'),
+      adjusted((move) => move.offset > Number(values.offset), `offset ${values.offset.trim()} has been deleted`, 'start'),
+    ],
     h('p', `These partitions will have ${count(preview.value.moves.reduce((sum, move) => sum + move.lag, 0), 'record')} to read.`),
     pagedTable('Preview', preview.value.moves, [
       { title: 'Partition', class: 'wrap', cell: (move) => `${move.topic}-${move.partition}` },

@@ -37,8 +37,9 @@ function withdrawn({ brokers: all }) {
     h('p', all.length > 1 ? 'This node gives no current verdict. Ask another one:' : 'This node gives no current verdict, and it is the only broker.'),
     h('ul', all.filter((broker) => broker !== own).map(({ id, address }) => h('li', [
       `Node ${id} at ${address}`,
-      distance !== null && h('a', { href: `${location.protocol}//${split(address).host}:${split(address).port + distance}/` }, `Try the console of node ${id}`),
+      distance !== null && h('a', { href: `${location.protocol}//${split(address).host}:${split(address).port + distance}/` }, `Try port ${split(address).port + distance} (a guess)`),
     ]))),
+    all.length > 1 && h('p', ['A console is on the ', h('code', 'http.port'), ' of its node, which the other nodes do not know.']),
   ]);
 }
 

@@ -47,7 +47,7 @@ test("a killed node's overview withdraws its verdict, and leads to another node"
   await expect(rows(page, 'Brokers').filter({ hasText: 'in service' })).toHaveCount(0);
   await expect(health(page)).toContainText(`Node 3 at 127.0.0.1:${FIRST_PORT + 20}`);
   await review(page, 'overview-dead-node');
-  await page.getByRole('link', { name: 'Try the console of node 2' }).click();
+  await page.getByRole('link', { name: `Try port ${FIRST_PORT + 13} (a guess)` }).click();
   await expect(page.getByText(/^Node 2 · version/)).toBeVisible();
 });
 

@@ -49,4 +49,18 @@ test("a link takes a pasted CA, its pattern is edited, and its errors name the s
   await click(page, 'Force');
   await expect(dialog).toContainText('It is unknown how far the copy is behind');
   await review(page, 'link-force');
+  await click(dialog, 'Cancel');
+
+  await click(page, 'Delete');
+  await expect(dialog).toContainText('The link still mirrors orders.');
+  await click(dialog, 'Delete');
+  await expect(dialog.getByRole('alert')).toContainText('or delete them with “Also delete the mirrored topics”');
+  await dialog.getByLabel('Also delete the mirrored topics').check();
+  await expect(dialog).toContainText('This cluster also loses 1 mirrored topic with all records.');
+  await expect(dialog.getByRole('button', { name: 'Delete' })).toBeDisabled();
+  await fill(dialog, 'Type field to confirm', 'field');
+  await click(dialog, 'Delete');
+  await expect(page.getByText('Deleted link field')).toBeVisible();
+  await page.goto(`${cluster.url}#/topic?name=orders`);
+  await expect(page.getByText('This topic does not exist')).toBeVisible();
 });

@@ -83,6 +83,157 @@ test('eight tabs tail a topic, and a ninth still works', async ({ page, context 
   for (const tab of tabs) await expect(values(tab)).toHaveText(['for all']);
 });
 
+test('a tail is not live while its node is frozen', async ({ page }) => {
+  const live = page.getByText('live', { exact: true });
+  await cluster.createTopic('frozen', 1);
+  await page.goto(`${cluster.url}#/topic?name=frozen&from=tail`);
+  await expect(live).toBeVisible();
+  await cluster.whileFrozen(1, async () => {
+    await expect(page.getByText(/Out of date: this is the state of \d\d:\d\d:\d\d UTC, \d+ s ago/)).toBeVisible();
+    await expect(page.getByText('Waiting for the node to respond')).toBeVisible();
+    await expect(live).toHaveCount(0);
+  });
+  await expect(live).toBeVisible();
+  await expect(page.getByText('Out of date')).toHaveCount(0);
+});
+
+test('a tail continues at the start of a topic that was created again, and a search does not', async ({ page, context }) => {
+  await cluster.createTopic('reborn', 1);
+  await cluster.publish('reborn', times(101, () => ({ value: 'old' })));
+  const search = await context.newPage();
+  await search.goto(`${cluster.url}#/topic?name=reborn&from=earliest`);
+  await expect(values(search)).toHaveCount(100);
+  await page.goto(`${cluster.url}#/topic?name=reborn&from=tail`);
+  await expect(page.getByText('live', { exact: true })).toBeVisible();
+  await cluster.publish('reborn', [{ value: 'last' }]);
+  await expect(values(page)).toHaveText(['last']);
+  // Neither screen may happen to see the moment without a topic, which would restart it.
+  await context.route(/api\/v1\/topic\?/, (route) => route.abort());
+  await cluster.post('AdminService/DeleteTopic', { name: 'reborn' });
+  await cluster.createTopic('reborn', 1);
+  await cluster.publish('reborn', times(3, (index) => ({ value: `new${index}` })));
+  await expect(values(page)).toHaveText(['new2', 'new1', 'new0']);
+  await expect(page.getByText('The topic was deleted and created again')).toBeVisible();
+  await click(search, 'Next page');
+  await expect(search.getByRole('alert')).toContainText('was deleted and created again since the previous page');
+});
+
+test('a search says that it does not decode records', async ({ page }) => {
+  const text = JSON.stringify({ type: 'record', name: 'Id', fields: [{ name: 'id', type: 'int' }] });
+  await cluster.createTopic('encoded', 1);
+  await cluster.post('SchemaService/RegisterSchema', { subject: 'encoded-value', schema: { type: 'SCHEMA_TYPE_AVRO', text } });
+  await cluster.run(['produce', 'encoded', '--schema', 'encoded-value'], '{"id":424242}\n');
+  await cluster.publish('encoded', [{ value: 'plain text' }]);
+  await page.goto(`${cluster.url}#/topic?name=encoded&filter=424242`);
+  await expect(page.getByText('No match in the stored bytes')).toBeVisible();
+  await expect(page.getByText('1 record without a match may be encoded with a schema')).toBeVisible();
+  await fill(page, 'Contains', '');
+  await click(page, 'Search');
+  await expect(values(page)).toHaveText(['plain text', '{"id":424242}']);
+  await expect(page.getByText('may be encoded')).toHaveCount(0);
+});
+
+test('an empty search tells open and aborted transactions from an empty topic', async ({ page }) => {
+  await cluster.createTopic('undecided', 1);
+  await cluster.example('OpenTransaction', 'console/src/test/browser/slow');
+  await page.goto(`${cluster.url}#/topic?name=undecided&from=tail`);
+  await expect(page.getByText('1 offset held back by an open transaction')).toBeVisible();
+  await page.goto(`${cluster.url}#/topic?name=undecided&filter=needle`);
+  await expect(page.getByText('Some records are held back')).toBeVisible();
+  await cluster.post('TransactionService/AbortTransaction', { transactionalId: 'undecided' });
+  await fill(page, 'Contains', '');
+  await expect(async () => {
+    await click(page, 'Search');
+    await expect(page.getByText('No committed records')).toBeVisible({ timeout: 2_000 });
+  }).toPass();
+  await choose(page, 'Transactions', 'Also uncommitted');
+  await click(page, 'Search');
+  await expect(offsets(page)).toHaveText(['0']);
+});
+
+test('a redrive counts the dead letters that came after its preview', async ({ page, request }) => {
+  const dialog = page.getByRole('dialog');
+  await cluster.run(['queue', 'config', 'example-workers', '--dead-letter-topic', 'dead-jobs']);
+  await cluster.example('WorkInQueue');
+  await page.goto(`${cluster.url}#/group?name=example-workers`);
+  await page.getByRole('link', { name: 'Dead letters' }).click();
+  await expect(async () => {
+    await click(page, 'Search');
+    await expect(rows(page, 'Messages')).toHaveCount(1, { timeout: 2_000 });
+  }).toPass();
+  await click(page, 'Redrive');
+  await click(dialog, 'Preview');
+  await expect(dialog).toContainText('This appends 1 dead letter');
+  const lines = (await (await request.get(`${cluster.url}api/v1/records?topic=dead-jobs`)).text()).trim().split('\n');
+  const { headers } = lines.map((line) => JSON.parse(line)).find((line) => line.record).record;
+  await cluster.publish('dead-jobs', times(3, () => ({ value: 'broken', headers })));
+  await click(dialog, 'Redrive');
+  await expect(page.getByText('Dead letters that still waited after it: 3.')).toBeVisible();
+  await click(page, 'Redrive');
+  await click(dialog, 'Preview');
+  await click(dialog, 'Redrive');
+  await expect(page.getByText('The last redrive returned 3 dead letters')).toBeVisible();
+  await expect(page.getByText('It left no dead letter waiting')).toBeVisible();
+});
+
+test('the deletion of a topic names what depends on it', async ({ page }) => {
+  const compacted = { 'cleanup.policy': 'compact' };
+  await cluster.createTopic('order-status', 1, compacted);
+  await cluster.post('group/offsets', { group: 'etl', offsets: [{ topic: 'order-status' }] });
+  await cluster.createTopic('etl-offset', 1, compacted);
+  await cluster.createTopic('connect-configs', 1, compacted);
+  await cluster.createTopic('failed', 1, { 'errors.deadletterqueue.group.enable': 'true' });
+  const expectDialog = async (name, text) => {
+    await page.goto(`${cluster.url}#/topic?name=${name}&tab=partitions`);
+    await expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
+    await click(page, 'Delete topic');
+    await expect(page.getByRole('dialog')).toContainText(`All records of ${name} are deleted, also those in tiered storage. ${text}`);
+  };
+  await expectDialog('order-status', 'This cannot be undone.');
+  await expectDialog('etl-offset', 'It looks like the offset storage topic of Kafka Connect.');
+  await expectDialog('connect-configs', 'It looks like the config storage topic of Kafka Connect.');
+  await expectDialog('failed', 'It is a dead-letter topic');
+  await page.route(/DescribeConfig/, (route) => route.abort());
+  await expectDialog('etl-offset', 'Whether queues or Kafka Connect depend on it could not be checked.');
+});
+
+test('a reset says where it cannot go to the given offset or time', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await cluster.createTopic('short', 2);
+  await cluster.publish('short', times(7, (index) => ({ value: 'v', partition: index < 5 ? 0 : 1 })));
+  await cluster.post('group/offsets', { group: 'short', offsets: times(2, (partition) => ({ topic: 'short', partition })) });
+  await page.goto(`${cluster.url}#/group?name=short`);
+  await click(page, 'Reset offsets');
+  for (const [target, label, value, warnings] of [
+    ['An offset', 'Offset', '2', []],
+    ['An offset', 'Offset', '5', ['In 1 partition, offset 5 is beyond the end. The new offset there is the end of the log.']],
+    ['A time', 'Time (UTC)', '2000-01-01T00:00', []],
+    ['A time', 'Time (UTC)', '2999-01-01T00:00', ['In 2 partitions, no record is at or after this time. The new offset there is the end of the log.']],
+  ]) {
+    await choose(dialog, 'Reset to', target);
+    await fill(dialog, label, value);
+    await click(dialog, 'Preview');
+    await expect(rows(dialog, 'Preview')).toHaveCount(2);
+    await expect(dialog.locator('.notice.warn')).toHaveText(warnings);
+  }
+});
+
+test('Escape closes a dialog only until its draft is edited', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await page.goto(`${cluster.url}#/schemas`);
+  await click(page, 'Register schema');
+  await page.keyboard.press('Escape');
+  await expect(dialog).toHaveCount(0);
+  await click(page, 'Register schema');
+  await fill(dialog, 'Schema', '"int"');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await expect(dialog).toContainText('Your edits are not saved');
+  await expect(dialog.getByLabel('Schema', { exact: true })).toHaveValue('"int"');
+  await click(dialog, 'Cancel');
+  await expect(dialog).toHaveCount(0);
+});
+
 test('times are in UTC, a diagnosis follows its group, and neither Enter nor a double click applies a reset', async ({ page }) => {
   const dialog = page.getByRole('dialog');
   const diagnosis = page.getByRole('region', { name: 'Why it lags' });
@@ -239,6 +390,7 @@ test("long names and a phone's width leave every button on the screen", async ({
     }
     await review(page, `long-name-${width}`);
     await click(page, 'Delete topic');
+    await expect(page.getByRole('dialog')).toBeVisible();
     expect(await outside(page.getByRole('dialog'))).toEqual([]);
     await review(page, `long-name-dialog-${width}`);
   }

@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
         })
 public final class ReleaseCheckMain implements Callable<Integer> {
     private static final int INTERRUPTED = 130;
+    private static final int LANE_PORTS = 1_000;
 
     @Spec
     private CommandSpec spec;
@@ -52,8 +53,12 @@ public final class ReleaseCheckMain implements Callable<Integer> {
                     "Instead of the gate, measure times and run soaks, and save them in " + ResultsFile.PUBLISHED + ".")
     private boolean reports;
 
-    @Option(names = "--base-port", paramLabel = "PORT", description = "The first port of the scenarios' nodes.")
-    private int basePort;
+    @Option(
+            names = "--base-port",
+            paramLabel = "PORT",
+            description =
+                    "The first port of the scenarios' nodes. Default: 21000. The second lane starts 1,000 higher.")
+    private int basePort = 21_000;
 
     @Option(
             names = {"-h", "--help"},
@@ -97,12 +102,23 @@ public final class ReleaseCheckMain implements Callable<Integer> {
             if (lock.tryLock() == null) {
                 throw new IOException("another release check is running in this tree; wait for it to end");
             }
-            StepRunner runner = new StepRunner(root, logs, List.of("--base-port", Integer.toString(basePort)));
-            Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "end-of-step"));
+            List<ReleaseCheck.Runner> runners = new ArrayList<>(List.of(runner(root, logs, basePort)));
+            if (!reports && selected.size() > 1) {
+                // A suite runs Maven, which would rewrite the jars of the nodes that another step has started.
+                Path second = logs.resolveSibling("tree");
+                tree.copyTo(second);
+                runners.add(runner(second, logs, basePort + LANE_PORTS));
+            }
             out.println("Each step's output goes to " + logs);
             ResultsFile published = new ResultsFile(root.resolve(ResultsFile.PUBLISHED));
-            return check.run(selected, runner, reports ? new PublishedReports(published) : (step, outcome) -> {});
+            return check.run(selected, runners, reports ? new PublishedReports(published) : (step, outcome) -> {});
         }
+    }
+
+    private static StepRunner runner(Path tree, Path logs, int firstPort) {
+        StepRunner runner = new StepRunner(tree, logs, List.of("--base-port", Integer.toString(firstPort)));
+        Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "end-of-step"));
+        return runner;
     }
 
     private List<Step> select(List<Step> steps) {

@@ -3,6 +3,7 @@ package io.lograft.torture.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,6 +18,15 @@ record SourceTree(Path root) {
                 .lines()
                 .filter(line -> !line.isBlank())
                 .toList();
+    }
+
+    /** Brings a second tree to this one's commit. It keeps what it has built. */
+    void copyTo(Path directory) throws IOException, InterruptedException {
+        String copy = directory.toAbsolutePath().toString();
+        if (!Files.isDirectory(directory.resolve(".git"))) {
+            output("git", "clone", "--quiet", "--shared", "--no-checkout", ".", copy);
+        }
+        output("git", "-C", copy, "checkout", "--quiet", "--force", "--detach", commit());
     }
 
     /** Throws if the tree differs from the commit in anything but the published results. */

@@ -19,6 +19,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,11 +115,41 @@ final class ReleaseCheckTest {
     void reportsArePublishedWithoutDirtyingTheTree() throws Exception {
         ResultsFile file = new ResultsFile(root.resolve(ResultsFile.PUBLISHED));
 
-        assertEquals(0, check().run(steps, step -> outcomeOf(withGap(30_000)), new PublishedReports(file)));
+        assertEquals(0, check().run(steps, List.of(step -> outcomeOf(withGap(30_000))), new PublishedReports(file)));
 
         Run run = file.read().get("b");
         assertEquals("torture/run b", run.command());
         assertEquals(Value.of(30_000), run.values().get("worst gap, ms"));
+    }
+
+    @Test
+    void twoLanesWorkAtTheSameTimeFromBothEnds() throws Exception {
+        CountDownLatch both = new CountDownLatch(2);
+        Map<String, String> lanes = new ConcurrentHashMap<>();
+        List<ReleaseCheck.Runner> runners = Stream.of("first", "second")
+                .<ReleaseCheck.Runner>map(lane -> step -> {
+                    lanes.put(step.name(), lane);
+                    both.countDown();
+                    return Outcome.of(both.await(1, TimeUnit.MINUTES) ? Status.PASSED : Status.FAILED);
+                })
+                .toList();
+        steps = List.of(scenario("a"), scenario("b"), scenario("c"));
+
+        assertEquals(0, check().run(steps, runners, (step, outcome) -> ran.add(step.name())));
+
+        assertEquals(List.of("a", "b", "c"), ran.stream().sorted().toList());
+        assertEquals(List.of("first", "second"), List.of(lanes.get("a"), lanes.get("c")));
+    }
+
+    @Test
+    void theSecondTreeFollowsTheCommit() throws Exception {
+        Path second = target.resolve("tree");
+        tree.copyTo(second);
+        commit(PRODUCT);
+
+        tree.copyTo(second);
+
+        assertEquals("++", Files.readString(second.resolve(PRODUCT)));
     }
 
     @Test
@@ -138,7 +173,7 @@ final class ReleaseCheckTest {
 
     private int run(ReleaseCheck.Runner runner) throws IOException, InterruptedException {
         ran.clear();
-        return check().run(steps, runner, (step, outcome) -> ran.add(step.name()));
+        return check().run(steps, List.of(runner), (step, outcome) -> ran.add(step.name()));
     }
 
     private ReleaseCheck check() throws IOException {

@@ -53,19 +53,31 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
                         next, written.orElseThrow(() -> Async.notReady("its manifest has just been changed"))));
     }
 
-    /** Fences the leaders of earlier epochs, and every earlier write whose outcome is unknown. */
+    /** The first claim of a leader, which has seen no manifest yet. */
     CompletableFuture<Bucket.Stored<Manifest>> claim(Optional<Bucket.Stored<Manifest>> found, int leaderEpoch) {
+        return claim(found, leaderEpoch, Manifest.getDefaultInstance());
+    }
+
+    /**
+     * Fences the leaders of earlier epochs, and every earlier write whose outcome is unknown. {@code remembered} is the leader's
+     * latest manifest, which takes the place of a lost one.
+     */
+    CompletableFuture<Bucket.Stored<Manifest>> claim(
+            Optional<Bucket.Stored<Manifest>> found, int leaderEpoch, Manifest remembered) {
         Manifest before = found.map(Bucket.Stored::value).orElse(Manifest.getDefaultInstance());
         if (before.getLeaderEpoch() > leaderEpoch) {
             throw Async.notReady("the leader of epoch " + before.getLeaderEpoch() + " has claimed its manifest");
         }
         Manifest.Builder claimed = before.toBuilder().setLeaderEpoch(leaderEpoch);
-        return found.isPresent() ? replace(claimed, found.get().version()) : create(claimed);
+        return found.isPresent() ? replace(claimed, found.get().version()) : create(claimed, remembered);
     }
 
     /** A claim precedes every upload, so objects show that a manifest is lost. A new one would make them orphans, which are deleted. */
-    private CompletableFuture<Bucket.Stored<Manifest>> create(Manifest.Builder first) {
+    private CompletableFuture<Bucket.Stored<Manifest>> create(Manifest.Builder first, Manifest remembered) {
         return hasData().thenCompose(uploaded -> {
+            if (uploaded && remembered.getExtentsCount() > 0) {
+                return replace(remembered.toBuilder(), null);
+            }
             if (uploaded) {
                 throw Async.lost("the store has its objects, but not " + folder() + MANIFEST
                         + "; bring that back, or to discard the uploaded records, delete " + key(""));

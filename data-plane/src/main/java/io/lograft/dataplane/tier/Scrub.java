@@ -87,8 +87,9 @@ final class Scrub {
         }
     }
 
-    /** Takes over what an earlier leader has found. */
+    /** The store has the manifest. It lists what an earlier leader has found. */
     void onClaim(Manifest claimed) {
+        lacksManifest = false;
         claimed.getLostList().forEach(this::note);
     }
 
@@ -130,8 +131,8 @@ final class Scrub {
     /** Empty if nothing is known to be lost, and the last step has succeeded. */
     String problem() {
         if (lacksManifest) {
-            return "the store has lost its manifest; bring that back before the leader changes, because the next one"
-                    + " cannot read evicted records without it";
+            return "the store has lost its manifest, and the leader has not written it again yet; do not restart that"
+                    + " node, because the next leader cannot read evicted records without it";
         }
         if (losses.isEmpty()) {
             return problem;
@@ -167,9 +168,6 @@ final class Scrub {
             Map.Entry<String, Extent> next = later != null ? later : losses.firstEntry();
             rechecked = next.getKey();
             run(() -> verify(next.getValue().getEndOffset() - 1));
-        } else if (lacksManifest && nowMs >= recheckDueMs) {
-            recheckDueMs = nowMs + TICKS_BETWEEN_ATTEMPTS * storage.settings().tickMs();
-            run(this::lookForManifest);
         } else if (suspectOffset != NONE) {
             run(() -> verify(suspectOffset).thenRun(() -> suspectOffset = NONE));
         } else if (hasTurn(nowMs)) {
@@ -198,10 +196,6 @@ final class Scrub {
         return Math.min(
                 settings.scrubIntervalMs(),
                 Math.max(TICKS_BETWEEN_ATTEMPTS * settings.tickMs(), Math.min(byTime, byBytes)));
-    }
-
-    private CompletableFuture<Void> lookForManifest() {
-        return objects.manifest().thenAccept(found -> lacksManifest = found.isEmpty());
     }
 
     private void run(Supplier<CompletableFuture<Void>> step) {
@@ -241,7 +235,8 @@ final class Scrub {
                     if (pass.offset < inspected.getEndOffset()) {
                         return Async.done();
                     }
-                    return lookForManifest().thenRun(() -> {
+                    return objects.manifest().thenAccept(found -> {
+                        lacksManifest = found.isEmpty();
                         pass.offset = 0;
                         pass.dueMs = loop.clock().monotonicMs() + intervalMs;
                     });

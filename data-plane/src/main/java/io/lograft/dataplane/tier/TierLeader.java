@@ -203,7 +203,7 @@ final class TierLeader {
         running = true;
         Async.finish(
                 loop,
-                Async.done().thenCompose(nothing -> version == null ? claim() : step()),
+                Async.done().thenCompose(nothing -> version == null || scrub.lacksManifest() ? claim() : step()),
                 more -> {
                     running = false;
                     problem = mode() == Tiering.Mode.DELETE ? "" : problem;
@@ -226,7 +226,7 @@ final class TierLeader {
             if (found.isEmpty() && mode() == Tiering.Mode.DELETE) {
                 return objects.hasData().thenCompose(this::discardWithoutManifest);
             }
-            return objects.claim(found, leaderEpoch).thenApply(claimed -> {
+            return objects.claim(found, leaderEpoch, manifest).thenApply(claimed -> {
                 if (!claimed.value().getExtentsList().equals(manifest.getExtentsList())) {
                     retention.forget();
                 }

@@ -86,6 +86,19 @@ class BackupFaultsTest {
         assertTrue(refusal.contains("the manifest of partition 0 is missing"), refusal);
     }
 
+    @Test
+    void aDryRunFindsAMissingObject() throws IOException {
+        String object = store.below(manifestKey().replace(PartitionObjects.MANIFEST, PartitionObjects.DATA))
+                .keySet()
+                .iterator()
+                .next();
+        store.delete(object);
+        String refusal = restore(
+                start('b', new SimulatedStore(scheduler, "new")),
+                RestoreRequest.newBuilder().setDryRun(true));
+        assertTrue(refusal.contains("of partition 0 is missing or damaged"), refusal);
+    }
+
     private String manifestKey() {
         return store.below(PartitionObjects.TOPICS).keySet().stream()
                 .filter(key -> key.endsWith("/0/manifest"))

@@ -65,16 +65,32 @@ class TieredScrubTest {
     }
 
     @Test
-    void aLostManifestIsReportedByThisLeaderAndTheNextUntilItIsBack() {
+    void theLeaderWritesALostManifestAgain() {
+        upload("delete");
+        evict("0");
+        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+        scheduler.runFor(30_000);
+        List<String> data = dataObjects();
+        String name = data.get(0).replaceFirst("data/.*", PartitionObjects.MANIFEST);
+        objects().remove(name);
+        region.await("Repair", () -> objects().containsKey(name));
+
+        region.cluster().nodes().forEach(SimulatedNode::kill);
+        region.cluster().nodes().forEach(SimulatedNode::restart);
+        scheduler.runFor(60_000);
+        assertEquals(List.of(), lost());
+        assertEquals(data, dataObjects());
+    }
+
+    @Test
+    void aManifestThatNoLeaderRemembersIsReportedUntilItIsBack() {
         upload("delete");
         evict("0");
         region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
         scheduler.runFor(30_000);
         String name = dataObjects().get(0).replaceFirst("data/.*", PartitionObjects.MANIFEST);
-        Versioned content = objects().remove(name);
-        region.await("Scrub", () -> !lost().isEmpty());
-
         region.cluster().nodes().forEach(SimulatedNode::kill);
+        Versioned content = objects().remove(name);
         region.cluster().nodes().forEach(SimulatedNode::restart);
         region.await("Scrub", () -> !lost().isEmpty());
 

@@ -131,6 +131,31 @@ final class QueueCommandsIT {
     }
 
     @Test
+    void twoRedrivesAtOnceReturnEachLetterOnce() throws IOException, InterruptedException {
+        int letters = 600;
+        run("queue config twice --dead-letter-topic twice-dead", 0);
+        run("topic add-partitions twice-dead --partitions 4", 0);
+        reject(IntStream.range(0, letters)
+                .mapToObj(i -> new ProducerRecord("twice", bytes("k" + i), bytes("v" + i)))
+                .toArray(ProducerRecord[]::new));
+
+        List<Running> both = List.of(
+                shell.startLograft("queue", "redrive", "twice"), shell.startLograft("queue", "redrive", "twice"));
+        for (Running running : both) {
+            Result result = running.await(LIMIT);
+            assertContains(result.exitCode() == 0 ? "returned" : "another redrive", result.err());
+        }
+        run("queue redrive twice", 0);
+
+        assertEquals(
+                2L * letters,
+                run("consume twice --from-beginning --exit-at-end", 0)
+                        .out()
+                        .lines()
+                        .count());
+    }
+
+    @Test
     void aCopyReturnsWithItsKeyAndHeadersAlsoWhenTheRecordIsGone() throws IOException, InterruptedException {
         run("queue config mail --dead-letter-topic mail-dead", 0);
         reject(new ProducerRecord("mail", bytes("k"), bytes("v")).withHeader("h", bytes("1")));

@@ -18,11 +18,13 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueDescription;
+import io.lograft.client.RebalanceListener;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.batch.DeliveryDelay;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ public final class Redrive implements AutoCloseable {
     private final Consumer committed;
     private final Producer producer;
     private final Producer compressing;
+    private boolean joined;
     private long returned;
     private long skipped;
 
@@ -122,7 +125,11 @@ public final class Redrive implements AutoCloseable {
      */
     public void run(String topic, long recordsMax, boolean passesSkipped, BooleanSupplier hasTime) {
         List<TopicPartition> partitions = letters.partitionsOf(topic);
-        letters.assign(partitions);
+        if (dryRun) {
+            letters.assign(partitions);
+        } else {
+            join(topic, partitions);
+        }
         Map<TopicPartition, Long> beyondEnd = new HashMap<>();
         partitions.forEach(partition -> beyondEnd.put(partition, letters.position(partition)));
         Map<TopicPartition, Long> ends = new HashMap<>(letters.endOffsets(partitions));
@@ -133,11 +140,14 @@ public final class Redrive implements AutoCloseable {
                 () -> returned < recordsMax && (passesSkipped || skipped == 0) && hasTime.getAsBoolean();
         while (goesOn.getAsBoolean()
                 && partitions.stream()
-                        .anyMatch(partition -> beyondEnd.containsKey(partition)
+                        .anyMatch(partition -> !owns(partition)
+                                || beyondEnd.containsKey(partition)
                                 || letters.position(partition) < ends.getOrDefault(partition, 0L))) {
             List<ConsumerRecord> polled = letters.poll(POLL);
             emptyPolls = waited(polled.isEmpty() ? emptyPolls + 1 : 0, topic);
-            beyondEnd.entrySet().removeIf(start -> letters.position(start.getKey()) != start.getValue());
+            beyondEnd
+                    .entrySet()
+                    .removeIf(start -> owns(start.getKey()) && letters.position(start.getKey()) != start.getValue());
             Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
             try {
                 for (ConsumerRecord letter : polled) {
@@ -161,6 +171,34 @@ public final class Redrive implements AutoCloseable {
             }
             warnings.accept(cause);
         }
+    }
+
+    /**
+     * Two runs would return the same letters, so a run reads only the partitions that its group has given it. One that does not
+     * get all of them gives up, and the earlier one gets them back.
+     */
+    private void join(String topic, List<TopicPartition> partitions) {
+        letters.subscribe(List.of(topic), new RebalanceListener() {
+            @Override
+            public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
+                joined = true;
+            }
+        });
+        for (int polls = 0; !joined; polls = waited(polls + 1, topic)) {
+            Map<TopicPartition, Long> firsts = new HashMap<>();
+            letters.poll(POLL).forEach(letter -> firsts.putIfAbsent(letter.partition(), letter.offset()));
+            firsts.forEach(letters::seek);
+        }
+        if (!letters.assignment().containsAll(partitions)) {
+            throw new LograftException(
+                    ErrorCode.NOT_READY,
+                    "another redrive of queue " + queue + " is running, so this one has returned nothing; try again"
+                            + " when that has ended");
+        }
+    }
+
+    private boolean owns(TopicPartition partition) {
+        return letters.assignment().contains(partition);
     }
 
     private void giveBack(ConsumerRecord letter, ProducerRecord record) {

@@ -22,14 +22,30 @@ import org.jspecify.annotations.NullMarked;
  * certificate or a token for a name. Pure.
  */
 @NullMarked
-record LastAdministrator(Authorizer authorizer, Peer caller) {
+record LastAdministrator(Authorizer authorizer, Peer caller, boolean needsPassword) {
+    /** {@code atArrival} is what the request was authorized with; another change may remove the caller afterwards. */
+    LastAdministrator(Authorizer authorizer, Peer caller, SecurityImage atArrival) {
+        this(authorizer, caller, caller.subject().isEmpty() && atArrival.users().containsKey(caller.principal()));
+    }
+
     /** {@code change} is what the controller would store. */
-    Optional<Error> refusal(SecurityImage before, List<MetadataRecord> change) {
+    static SecurityImage after(SecurityImage before, List<MetadataRecord> change) {
         SecurityImage after = before;
         for (MetadataRecord record : change) {
             after = after.apply(record.getSecurity());
         }
-        if (!locksOutCaller(before, after) || hasAdministrator(after)) {
+        return after;
+    }
+
+    /** Whether the change is safe only while the other administrators stay. */
+    boolean removesOne(SecurityImage before, SecurityImage after) {
+        return locksOutCaller(after)
+                || before.users().keySet().stream()
+                        .anyMatch(user -> isAdministrator(before, user) && !isAdministrator(after, user));
+    }
+
+    Optional<Error> refusal(SecurityImage after) {
+        if (!locksOutCaller(after) || after.users().keySet().stream().anyMatch(user -> isAdministrator(after, user))) {
             return Optional.empty();
         }
         return Optional.of(Messages.error(
@@ -39,16 +55,14 @@ record LastAdministrator(Authorizer authorizer, Peer caller) {
                         + " another administrator first, or have another one make this change"));
     }
 
-    private boolean locksOutCaller(SecurityImage before, SecurityImage after) {
-        boolean losesPassword = caller.subject().isEmpty()
-                && before.users().containsKey(caller.principal())
-                && !after.users().containsKey(caller.principal());
+    private boolean locksOutCaller(SecurityImage after) {
+        boolean losesPassword = needsPassword && !after.users().containsKey(caller.principal());
         return losesPassword || !administers(after, AclAuthorizer.principals(caller), caller.host());
     }
 
-    private boolean hasAdministrator(SecurityImage security) {
-        return security.users().keySet().stream()
-                .anyMatch(user -> administers(security, List.of(AclTable.USER_PREFIX + user), caller.host()));
+    private boolean isAdministrator(SecurityImage security, String user) {
+        return security.users().containsKey(user)
+                && administers(security, List.of(AclTable.USER_PREFIX + user), caller.host());
     }
 
     private boolean administers(SecurityImage security, List<String> principals, String host) {

@@ -24,6 +24,7 @@ import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.SecurityImage;
+import io.lograft.metadata.op.Administrators;
 import io.lograft.metadata.op.AlterUser;
 import io.lograft.metadata.op.CreateAcls;
 import io.lograft.metadata.op.DeleteAcls;
@@ -149,7 +150,8 @@ public final class SecurityCalls {
         this.<DeleteAclsRequest, DeleteAclsResponse>keepingAdministrator(
                         (image, asked, nowMs) -> DeleteAcls.decide(
                                 image, asked.toBuilder().clearValidateOnly().build(), nowMs),
-                        forward(ControlRequest.Builder::setDeleteAcls, ControlResponse::getDeleteAcls, refusal),
+                        ControlRequest.Builder::setDeleteAcls,
+                        ControlResponse::getDeleteAcls,
                         refusal)
                 .handle(message, request, reply);
     }
@@ -161,22 +163,38 @@ public final class SecurityCalls {
 
     /** Only a broker knows the super users and the caller. It decides on current metadata, so that an earlier change counts. */
     private <Q, P> Handler<Q, P> keepingAdministrator(
-            Operation<Q> operation, Handler<Q, P> next, Function<Error, P> refusal) {
+            Operation<Q> operation,
+            BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap,
+            Function<ControlResponse, P> unwrap,
+            Function<Error, P> refusal) {
+        Handler<Q, P> plain = forward(wrap, unwrap, refusal);
         if (!authorizer.enforcesAcls()) {
-            return next;
+            return plain;
         }
+        SecurityImage atArrival = view.image().security();
         return (message, request, reply) -> barrier.pass(
                 request.loop(),
                 () -> planner.execute(() -> {
+                    LastAdministrator last =
+                            new LastAdministrator(authorizer, request.caller().peer(), atArrival);
                     ClusterImage image = view.image();
-                    new LastAdministrator(authorizer, request.caller().peer())
-                            .refusal(
-                                    image.security(),
-                                    operation.decide(image, message, 0).records())
+                    SecurityImage after = LastAdministrator.after(
+                            image.security(),
+                            operation.decide(image, message, 0).records());
+                    Handler<Q, P> next = last.removesOne(image.security(), after)
+                            ? forward(unlessChanged(image.security(), wrap), unwrap, refusal)
+                            : plain;
+                    last.refusal(after)
                             .ifPresentOrElse(
                                     error -> reply.reply(refusal.apply(error)),
                                     () -> request.loop().execute(() -> next.handle(message, request, reply)));
                 }));
+    }
+
+    private static <Q> BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> unlessChanged(
+            SecurityImage seen, BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap) {
+        int checksum = Administrators.checksum(seen);
+        return wrap.andThen(request -> request.setAdministratorsChecksum(checksum));
     }
 
     private void createAcls(CreateAclsRequest message, Request request, CallReply<CreateAclsResponse> reply) {
@@ -185,12 +203,10 @@ public final class SecurityCalls {
         Handler<CreateAclsRequest, CreateAclsResponse> forward = keepingAdministrator(
                 (image, asked, nowMs) -> CreateAcls.decide(
                         image, asked.toBuilder().clearValidateOnly().build(), nowMs),
-                forward(
-                        ControlRequest.Builder::setCreateAcls,
-                        answer -> answer.getCreateAcls().toBuilder()
-                                .setEnforced(authorizer.enforcesAcls())
-                                .build(),
-                        refusal),
+                ControlRequest.Builder::setCreateAcls,
+                answer -> answer.getCreateAcls().toBuilder()
+                        .setEnforced(authorizer.enforcesAcls())
+                        .build(),
                 refusal);
         Stream<String> users = message.getAclsList().stream()
                 .map(Acl::getPrincipal)
@@ -248,10 +264,8 @@ public final class SecurityCalls {
                 error -> AlterUserResponse.newBuilder().setError(error).build();
         Handler<UserChange, AlterUserResponse> forward = keepingAdministrator(
                 AlterUser::decide,
-                forward(
-                        ControlRequest.Builder::setUserChange,
-                        answer -> AlterUserResponse.getDefaultInstance(),
-                        refusal),
+                ControlRequest.Builder::setUserChange,
+                answer -> AlterUserResponse.getDefaultInstance(),
                 refusal);
         planner.execute(() -> {
             try {

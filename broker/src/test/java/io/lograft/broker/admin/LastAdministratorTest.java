@@ -9,7 +9,6 @@ import io.lograft.broker.request.Authorizer;
 import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.SecurityImage;
-import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.ScramVerifier;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
@@ -18,7 +17,6 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclPatternType;
 import io.lograft.proto.v1.AclPermission;
 import io.lograft.proto.v1.AclResourceType;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -58,11 +56,26 @@ final class LastAdministratorTest {
         assertFalse(isRefused(ALICE, deny));
     }
 
+    @Test
+    void aCallerThatWasJustDeletedCannotRemoveTheOtherAdministrator() {
+        store(password("root"), password("alice"), SecurityRecord.newBuilder().addAddedAcls(alter("alice")));
+        LastAdministrator arrived = new LastAdministrator(authorizer, ROOT, security);
+        store(deletion("root"));
+        assertTrue(arrived.refusal(security.apply(deletion("alice").build())).isPresent());
+    }
+
+    @Test
+    void onlyTheRemovalOfAnAdministratorDependsOnTheOthers() {
+        store(password("root"), password("alice"), password("bob"));
+        store(SecurityRecord.newBuilder().addAddedAcls(alter("alice")));
+        LastAdministrator last = new LastAdministrator(authorizer, ROOT, security);
+        assertTrue(last.removesOne(security, security.apply(deletion("alice").build())));
+        assertFalse(last.removesOne(security, security.apply(deletion("bob").build())));
+    }
+
     private boolean isRefused(Peer caller, SecurityRecord.Builder change) {
-        return new LastAdministrator(authorizer, caller)
-                .refusal(
-                        security,
-                        List.of(MetadataRecord.newBuilder().setSecurity(change).build()))
+        return new LastAdministrator(authorizer, caller, security)
+                .refusal(security.apply(change.build()))
                 .isPresent();
     }
 

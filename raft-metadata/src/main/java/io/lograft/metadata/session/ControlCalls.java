@@ -13,6 +13,7 @@ import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.membership.QuorumChanges;
 import io.lograft.metadata.op.AddPartitions;
+import io.lograft.metadata.op.Administrators;
 import io.lograft.metadata.op.AllocateProducerIds;
 import io.lograft.metadata.op.AlterConfig;
 import io.lograft.metadata.op.AlterPartition;
@@ -345,7 +346,8 @@ final class ControlCalls {
             Operation<Q, Consumer<ControlResponse.Builder>> checked = (image, asked, nowMs) -> {
                 Outcome same = RecreatedTopics.check(image, request);
                 Outcome ready = same.done() ? StartingBrokers.check(image, request, expectedBrokers) : same;
-                Outcome allowed = ready.done() ? MirroredSettings.checkChange(image, request) : ready;
+                Outcome current = ready.done() ? Administrators.check(image, request) : ready;
+                Outcome allowed = current.done() ? MirroredSettings.checkChange(image, request) : current;
                 if (!allowed.done()) {
                     return Decision.noChange(answer -> outcome(answer, allowed));
                 }

@@ -72,7 +72,7 @@ export interface SqlLine {
 }
 
 export interface Instance { id?: number; state: string; worker_id: string; trace?: string }
-export interface Connector { name: string; type: string; connector: Instance; tasks: Instance[] }
+export interface Connector { name: string; type: string; connector: Instance; tasks: Instance[]; hasCopied?: boolean }
 export interface Definition { name: string; required: boolean; default_value: string | null; documentation: string }
 export interface Validation { configs: { value: { name: string; errors: string[] } | null }[] }
 

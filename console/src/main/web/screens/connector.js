@@ -10,7 +10,7 @@ import { parameter } from '../common/route.js';
 import { usePoll, useTask } from '../common/state.js';
 import { button, card, dangerButton, empty, heading, loaded, muted, notice, problem, table } from '../common/ui.js';
 import { connectorPath, editConnector, MASK } from './connector-settings.js';
-import { commonActions, rootCause, stateBadge } from './connectors.js';
+import { commonActions, rootCause, stateBadge, withProgress } from './connectors.js';
 
 /** @import {Connector} from '../common/model.js' */
 
@@ -63,7 +63,7 @@ const resetOffsets = (name, onChanged) => confirmChange({
 export function connectorScreen() {
   const name = parameter('name');
   const path = connectorPath(name);
-  const status = usePoll((signal) => /** @type {Promise<Connector>} */ (request(`${path}/status`, { signal })), REFRESH_MS);
+  const status = usePoll(async (signal) => withProgress(await request(`${path}/status`, { signal }), signal), REFRESH_MS);
   const config = usePoll((signal) => /** @type {Promise<Record<string, string>>} */ (request(`${path}/config`, { signal })), REFRESH_MS);
   const offsets = usePoll((signal) => requestText(`${path}/offsets`, { signal }), 2 * REFRESH_MS);
   const task = useTask();

@@ -15,11 +15,22 @@ export function rootCause(status) {
   return trace?.split('\nCaused by: ').pop()?.replace(/\r?\n\t(at |\.\.\. )[^]*/, '');
 }
 
+/**
+ * Adds whether the connector has ever copied a record, which a worker knows by its topics unless it does not track them.
+ * @param {Connector} status @param {AbortSignal} signal @returns {Promise<Connector>}
+ */
+export async function withProgress(status, signal) {
+  /** @type {Record<string, {topics: string[]}> | null} */
+  const used = await request(`${connectorPath(status.name)}/topics`, { signal }).catch(() => null);
+  return used ? { ...status, hasCopied: Boolean(used[status.name]?.topics.length) } : status;
+}
+
 /** @param {Connector} status */
-export function stateBadge({ connector, tasks }) {
+export function stateBadge({ connector, tasks, hasCopied }) {
   if ([connector, ...tasks].some(({ state }) => state === 'FAILED')) return badge('failed', 'bad');
   const state = [connector, ...tasks].find((each) => each.state !== 'RUNNING')?.state.toLowerCase();
-  return state || !tasks.length ? badge(state ?? 'no tasks', 'warn') : badge('running', 'good');
+  if (state || !tasks.length) return badge(state ?? 'no tasks', 'warn');
+  return hasCopied === false ? badge('running, nothing copied yet', 'warn') : badge('running', 'good');
 }
 
 /** @param {string} name @param {() => void} onChanged */
@@ -49,10 +60,19 @@ export const commonActions = (name, onChanged) => [
 ];
 
 export function connectorsScreen() {
+  /** @type {Set<string>} */
+  const busy = new Set();
   const connectors = usePoll(async (signal) => {
     /** @type {Record<string, {status: Connector}>} */
     const all = await request('connect/connectors', { query: { expand: 'status' }, signal });
-    return Object.values(all).map((each) => each.status).sort((a, b) => a.name.localeCompare(b.name));
+    [...busy].filter((name) => !Object.hasOwn(all, name)).forEach((name) => busy.delete(name));
+    const found = [];
+    for (const { status } of Object.values(all)) {
+      const known = busy.has(status.name) ? status : await withProgress(status, signal);
+      if (known.hasCopied) busy.add(status.name);
+      found.push(known);
+    }
+    return found.sort((a, b) => a.name.localeCompare(b.name));
   }, 3_000);
   const task = useTask();
   const pagedTable = usePagedTable();

@@ -1,15 +1,19 @@
 package io.lograft.cli.connect;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Table;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.JsonTrees;
 import io.lograft.service.command.Terminal;
 import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.connect.ConnectorStatus;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +36,11 @@ public final class ConnectList implements Callable<Integer> {
         ConnectClient client = worker.client();
         List<ConnectorStatus> connectors = client.statuses();
         Table table = new Table("CONNECTOR", "TYPE", "STATE", "RUNNING TASKS", "ERROR");
+        List<ObjectNode> documents = new ArrayList<>();
         for (ConnectorStatus status : connectors) {
+            ObjectNode document = JsonTrees.object(status);
+            Optional<String> idle = Reports.noteIdleness(client, status, document);
+            documents.add(document);
             long running = status.tasks().stream()
                     .filter(task -> task.state().equals("RUNNING"))
                     .count();
@@ -41,10 +49,10 @@ public final class ConnectList implements Callable<Integer> {
                     status.type(),
                     status.state(),
                     running + "/" + status.tasks().size(),
-                    status.firstError().orElse(""));
+                    status.firstError().or(() -> idle).orElse(""));
         }
         if (output.json()) {
-            Reports.json(Map.of("connectors", connectors));
+            Reports.json(Map.of("connectors", documents));
         } else if (connectors.isEmpty()) {
             Terminal.standard().say("no connectors; create one: lograft connect create FILE");
         } else {

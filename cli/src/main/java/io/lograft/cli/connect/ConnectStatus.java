@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,9 +46,11 @@ public final class ConnectStatus implements Callable<Integer> {
             JsonNode lag = status.type().equals("sink") ? lag(client, connector) : NullNode.getInstance();
             ObjectNode document = JsonTrees.object(status);
             document.set("lag", lag);
+            Optional<String> idle = Reports.noteIdleness(client, status, document);
             documents.add(document);
             if (!output.json()) {
                 Reports.status(status, output);
+                idle.ifPresent(System.out::println);
                 if (!lag.isNull()) {
                     System.out.println("lag: " + JsonTrees.compact(lag));
                 }

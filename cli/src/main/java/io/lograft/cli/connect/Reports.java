@@ -2,19 +2,31 @@ package io.lograft.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Table;
 import io.lograft.security.SecretMask;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.JsonTrees;
+import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.connect.ConnectorStatus;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The output that several Connect commands share. */
 final class Reports {
     private Reports() {}
+
+    /** Adds {@code hasCopied} to a connector's JSON. Many connectors wait without an error for a file or table that does not exist. */
+    static Optional<String> noteIdleness(ConnectClient worker, ConnectorStatus status, ObjectNode document) {
+        Boolean hasCopied = worker.hasCopied(status.name());
+        document.put("hasCopied", hasCopied);
+        return Boolean.FALSE.equals(hasCopied) && status.isAll("RUNNING")
+                ? Optional.of("it has not copied a record yet; check that its file, table or topic exists")
+                : Optional.empty();
+    }
 
     /** Prints a document. The fields of a map are sorted. */
     static void json(Object document) {

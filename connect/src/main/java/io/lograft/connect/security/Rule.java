@@ -25,6 +25,7 @@ enum Rule {
             Map.entry("GET /connectors", DESCRIBE),
             Map.entry("GET /connectors/{connector}/status", DESCRIBE),
             Map.entry("GET /connectors/{connector}/tasks/{task}/status", DESCRIBE),
+            Map.entry("GET /connectors/{connector}/topics", DESCRIBE),
             Map.entry("GET /connector-plugins", DESCRIBE),
             Map.entry("GET /connector-plugins/{pluginName}/config", DESCRIBE),
             Map.entry("GET /lograft/connectors/{name}/lag", DESCRIBE));

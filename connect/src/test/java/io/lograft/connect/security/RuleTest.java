@@ -41,7 +41,6 @@ final class RuleTest {
         ALTER GET /connectors/{connector}/config
         ALTER GET /connectors/{connector}/offsets
         ALTER GET /connectors/{connector}/tasks
-        ALTER GET /connectors/{connector}/topics
         ALTER GET /lograft/security-properties
         ALTER PATCH /connectors/{connector}/config
         ALTER PATCH /connectors/{connector}/offsets
@@ -62,6 +61,7 @@ final class RuleTest {
         DESCRIBE GET /connectors
         DESCRIBE GET /connectors/{connector}/status
         DESCRIBE GET /connectors/{connector}/tasks/{task}/status
+        DESCRIBE GET /connectors/{connector}/topics
         DESCRIBE GET /lograft/connectors/{name}/lag
         DESCRIBE GET /metrics
         WORKER POST /connectors/{connector}/tasks

@@ -205,6 +205,18 @@ public final class ConnectClient {
         return ConnectorStatus.parse(checked(response, mask), mask);
     }
 
+    /** Whether the connector has ever copied a record, which a worker knows by its topics. Null if the worker does not say. */
+    public @Nullable Boolean hasCopied(String name) {
+        try {
+            return !call("GET", path(name) + "/topics")
+                    .path(name)
+                    .path("topics")
+                    .isEmpty();
+        } catch (CommandFailure untracked) {
+            return null;
+        }
+    }
+
     /** Of all connectors, by name. It uses no connector's own path, which a name with a slash lacks on some workers. */
     public List<ConnectorStatus> statuses() throws CommandFailure {
         JsonNode all;

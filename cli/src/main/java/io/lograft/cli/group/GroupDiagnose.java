@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         name = "diagnose",
         description = {
             "Explain why a group lags, with evidence for each cause.",
-            "The causes are no-members, no-commits, no-leader, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota and slow-consumers; for a queue also full-window, hot-key, unreadable-records and dead-letters-blocked."
+            "The causes are no-members, no-commits, no-leader, offset-beyond-end, records-deleted, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota and slow-consumers; for a queue also full-window, hot-key, unreadable-records and dead-letters-blocked."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft group diagnose radar", "  lograft group diagnose radar --window 1m --output json"})

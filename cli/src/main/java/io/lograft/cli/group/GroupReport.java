@@ -58,6 +58,7 @@ final class GroupReport {
                     member == null ? null : member.clientId());
         }
         table.print(out);
+        printRemarks(out, positions);
     }
 
     static void printMembers(PrintStream out, GroupDescription group) {
@@ -102,6 +103,18 @@ final class GroupReport {
                     ms == null ? null : Durations.seconds(ms));
         }
         table.print(out);
+        printRemarks(out, positions);
+    }
+
+    private static void printRemarks(PrintStream out, List<GroupPartition> positions) {
+        for (GroupPartition each : positions) {
+            if (each.isBeyondEnd()) {
+                out.println(each.partition() + ": the committed offset is beyond the end of the log; reset the group");
+            } else if (each.deleted() > 0) {
+                out.println(each.partition() + ": " + each.deleted()
+                        + " offsets were deleted before the group committed them");
+            }
+        }
     }
 
     private static String summary(List<GroupPartition> positions) {
@@ -112,7 +125,7 @@ final class GroupReport {
             return behind;
         }
         return (lag == 0 ? "lag unknown" : "at least " + behind) + " (" + unknown
-                + (unknown == 1 ? " partition has" : " partitions have") + " no leader or no committed offset)";
+                + (unknown == 1 ? " partition has" : " partitions have") + " no leader or no valid committed offset)";
     }
 
     private static Long lag(GroupPartition position) {
@@ -157,6 +170,9 @@ final class GroupReport {
             json.writeObjectField("currentOffset", each.committed());
             json.writeObjectField("logEndOffset", each.logEnd());
             json.writeObjectField("lag", lag(each));
+            if (each.deleted() > 0) {
+                json.writeNumberField("deletedUnread", each.deleted());
+            }
             if (behindMs.containsKey(each.partition())) {
                 json.writeNumberField("behindMs", behindMs.get(each.partition()));
             }

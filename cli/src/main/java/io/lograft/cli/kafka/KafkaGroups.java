@@ -130,7 +130,11 @@ final class KafkaGroups implements KafkaDoors.Door {
         if (group.members().isEmpty()) {
             terminal.say("\nConsumer group '" + name + "' has no active members.");
         }
-        List<GroupPartition> positions = new GroupPositions(admin).of(group).join();
+        // Kafka's tool lists only these.
+        List<GroupPartition> positions = new GroupPositions(admin)
+                .of(group).join().stream()
+                        .filter(each -> each.committed() != null || each.member() != null)
+                        .toList();
         if (positions.isEmpty() && group.members().isEmpty() && !flags.has("state")) {
             return;
         }

@@ -43,12 +43,26 @@ final class GroupReportTest {
                 new GroupPartition(SECOND, 3L, 0, 3L, null),
                 new GroupPartition(new TopicPartition("flights", 2), 5L, 0, null, null));
         assertEquals("""
-                group radar: at least 4 records behind (1 partition has no leader or no committed offset), the first unread one was written 2.5 s ago
+                group radar: at least 4 records behind (1 partition has no leader or no valid committed offset), the first unread one was written 2.5 s ago
                 TOPIC    PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  BEHIND
                 flights  0          10              14              4    2.5 s
                 flights  1          3               3               0    -
                 flights  2          5               -               -    -
                 """, printed(out -> GroupReport.printLag(out, "radar", positions, Map.of(FIRST, 2_500L))));
+    }
+
+    @Test
+    void anOffsetOutsideTheLogIsExplained() {
+        List<GroupPartition> positions =
+                List.of(new GroupPartition(FIRST, 50L, 0, 14L, null), new GroupPartition(SECOND, 1L, 6, 8L, null));
+        assertEquals("""
+                group radar: at least 2 records behind (1 partition has no leader or no valid committed offset)
+                TOPIC    PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  BEHIND
+                flights  0          50              14              -    -
+                flights  1          1               8               2    -
+                flights-0: the committed offset is beyond the end of the log; reset the group
+                flights-1: 5 offsets were deleted before the group committed them
+                """, printed(out -> GroupReport.printLag(out, "radar", positions, Map.of())));
     }
 
     @Test

@@ -21,6 +21,6 @@ public record Diagnosis(
         String summary,
         List<Cause> causes,
         List<String> unchecked) {
-    /** The name is no-members, no-commits, no-leader, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota or slow-consumers. */
+    /** The name is no-members, no-commits, no-leader, offset-beyond-end, records-deleted, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota or slow-consumers. */
     public record Cause(String cause, String evidence) {}
 }

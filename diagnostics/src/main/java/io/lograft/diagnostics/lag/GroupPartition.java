@@ -27,12 +27,22 @@ public record GroupPartition(
 
     /** Whether it may have records to read that {@link #lag} does not count. An empty partition has none, even without an offset. */
     public boolean isLagUnknown() {
-        return logEnd == null || (committed == null && logEnd > logStart);
+        return logEnd == null || (committed == null && logEnd > logStart) || isBeyondEnd();
     }
 
-    /** How many offsets are left to read; empty if either end is not known. */
+    /** Whether the committed offset is not one of this log, as after a truncation or a wrong commit. */
+    public boolean isBeyondEnd() {
+        return committed != null && logEnd != null && committed > logEnd;
+    }
+
+    /** How many offsets were deleted before the group committed them. A single one is usually a transaction's marker. */
+    public long deleted() {
+        return committed == null || logStart - committed <= 1 ? 0 : logStart - committed;
+    }
+
+    /** How many offsets are left to read; empty if either end is not known, or the committed offset is beyond the log. */
     public OptionalLong lag() {
-        return committed == null || logEnd == null
+        return committed == null || logEnd == null || isBeyondEnd()
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, logEnd - Math.max(committed, logStart)));
     }

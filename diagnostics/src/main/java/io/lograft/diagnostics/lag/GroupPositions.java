@@ -4,6 +4,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.GroupMemberDescription;
+import io.lograft.client.GroupType;
 import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.TopicDescription;
 import io.lograft.client.TopicSummary;
@@ -24,14 +25,23 @@ public final class GroupPositions {
         this.admin = admin;
     }
 
-    /** Every partition that the group has committed something in, or has given to a member; by topic and number. */
+    /**
+     * Every partition of the topics that the group has committed something in, or has given to a member; by topic and number. A queue
+     * has only the partitions that it has begun to read.
+     */
     public CompletableFuture<List<GroupPartition>> of(GroupDescription group) {
         Map<TopicPartition, GroupMemberDescription> readers = new HashMap<>();
         group.members().forEach(member -> member.assigned().forEach(partition -> readers.put(partition, member)));
         Set<TopicPartition> partitions = new TreeSet<>(group.offsets().keySet());
         partitions.addAll(readers.keySet());
         return topicsOf(partitions)
-                .thenCompose(topics -> LogRanges.of(admin, topics, partitions::contains))
+                .thenCompose(topics -> {
+                    if (group.type() != GroupType.SHARE) {
+                        topics.forEach(topic -> topic.partitions()
+                                .forEach(each -> partitions.add(new TopicPartition(topic.name(), each.partition()))));
+                    }
+                    return LogRanges.of(admin, topics, partitions::contains);
+                })
                 .thenApply(ranges -> {
                     List<GroupPartition> positions = new ArrayList<>(partitions.size());
                     for (TopicPartition partition : partitions) {

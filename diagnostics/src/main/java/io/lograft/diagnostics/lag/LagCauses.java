@@ -42,6 +42,11 @@ final class LagCauses {
     /** The samples may be the same one if the group has no members. */
     static Diagnosis of(GroupSample before, GroupSample after, ReadQuotas quotas, List<String> unchecked) {
         LagCauses found = new LagCauses(before, after);
+        if (after.partitions().isEmpty() && !after.group().members().isEmpty()) {
+            String summary = "The group's lag is unknown, because its members have no partitions.";
+            return new Diagnosis(
+                    after.group().group(), null, Math.round(found.seconds), null, summary, List.of(), unchecked);
+        }
         boolean behind = found.flows.stream().anyMatch(Flow::isBehind);
         if (behind) {
             found.find(quotas);
@@ -49,6 +54,7 @@ final class LagCauses {
         List<GroupPartition> unknown =
                 after.partitions().stream().filter(GroupPartition::isLagUnknown).toList();
         found.explain(unknown);
+        found.deletedRecords();
         long lag = GroupPartition.knownLag(after.partitions());
         return new Diagnosis(
                 after.group().group(),
@@ -68,8 +74,21 @@ final class LagCauses {
         if (!leaderless.isEmpty()) {
             add("no-leader", Evidence.withoutLeader(leaderless), List.of());
         }
+        List<TopicPartition> beyond = unknown.stream()
+                .filter(GroupPartition::isBeyondEnd)
+                .map(GroupPartition::partition)
+                .toList();
+        if (!beyond.isEmpty()) {
+            add(
+                    "offset-beyond-end",
+                    "the committed offset is beyond the end of " + Evidence.named(beyond)
+                            + "; if the log reaches it before a consumer starts, the records before it are skipped, so"
+                            + " reset the group",
+                    List.of());
+        }
         List<GroupPartition> uncommitted = unknown.stream()
-                .filter(position -> position.logEnd() != null && !explained.contains(position.partition()))
+                .filter(position -> position.logEnd() != null && position.committed() == null)
+                .filter(position -> !explained.contains(position.partition()))
                 .toList();
         if (!uncommitted.isEmpty()) {
             long records = uncommitted.stream()
@@ -82,8 +101,27 @@ final class LagCauses {
                                     .map(GroupPartition::partition)
                                     .toList())
                             + ", with " + Evidence.number((double) records)
-                            + " records in all; unless its members started at the end, they hang or never commit,"
-                            + " so check their logs and their threads",
+                            + " records in all; "
+                            + (uncommitted.stream().allMatch(position -> position.member() == null)
+                                    ? "no member reads there, and one that starts follows its auto.offset.reset"
+                                    : "unless its members started at the end, they hang or never commit, so check their"
+                                            + " logs and their threads"),
+                    List.of());
+        }
+    }
+
+    private void deletedRecords() {
+        List<GroupPartition> overtaken =
+                after.partitions().stream().filter(each -> each.deleted() > 0).toList();
+        if (!overtaken.isEmpty()) {
+            long offsets = overtaken.stream().mapToLong(GroupPartition::deleted).sum();
+            add(
+                    "records-deleted",
+                    Evidence.number((double) offsets) + " offsets of "
+                            + Evidence.named(overtaken.stream()
+                                    .map(GroupPartition::partition)
+                                    .toList())
+                            + " were deleted before the group committed them; its lag does not include them",
                     List.of());
         }
     }

@@ -30,6 +30,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Looks every ten seconds at the groups that this node coordinates: first at their offsets, one group after the other, then
@@ -97,6 +99,7 @@ public final class GroupLag {
         private final Map<String, List<GroupOffset>> committed = new LinkedHashMap<>();
         private final Map<String, GroupDescription> queues = new LinkedHashMap<>();
         private final Map<String, Set<TopicIdPartition>> assigned = new HashMap<>();
+        private final Map<String, Set<TopicIdPartition>> read = new HashMap<>();
         private int looked;
         private int lags;
         private int offsets;
@@ -131,6 +134,9 @@ public final class GroupLag {
         private void take(String group, List<GroupOffset> found, Set<TopicIdPartition> ofMembers) {
             Set<TopicIdPartition> all = new HashSet<>(ofMembers);
             found.forEach(offset -> all.add(offset.id()));
+            if (!queues.containsKey(group)) {
+                all.addAll(siblings(all));
+            }
             lags += settings.get().ofPartitions()
                     ? all.size()
                     : (int) all.stream()
@@ -144,14 +150,14 @@ public final class GroupLag {
             }
             committed.put(group, found);
             assigned.put(group, ofMembers);
+            read.put(group, all);
             looked++;
             next();
         }
 
         private void askForEnds() {
             Set<TopicIdPartition> partitions = new HashSet<>();
-            committed.values().forEach(found -> found.forEach(offset -> partitions.add(offset.id())));
-            assigned.values().forEach(partitions::addAll);
+            read.values().forEach(partitions::addAll);
             histories.keySet().retainAll(partitions);
             logStarts.keySet().retainAll(partitions);
             ends.ask(
@@ -174,7 +180,7 @@ public final class GroupLag {
             committed.forEach((group, ofGroup) -> {
                 GroupDescription queue = queues.get(group);
                 if (queue == null) {
-                    all.addAll(lags(group, ofGroup, assigned.get(group), nowMs));
+                    all.addAll(lags(group, read.get(group), ofGroup, assigned.get(group), nowMs));
                 } else {
                     waiting.addAll(figures(queue, nowMs));
                 }
@@ -186,11 +192,26 @@ public final class GroupLag {
         }
     }
 
+    /** All partitions of these partitions' topics. A group also has those to read in which it has committed nothing. */
+    private List<TopicIdPartition> siblings(Set<TopicIdPartition> partitions) {
+        return partitions.stream()
+                .map(TopicIdPartition::topicId)
+                .distinct()
+                .flatMap(id -> Stream.ofNullable(image.get().topic(id))
+                        .flatMap(topic -> IntStream.range(0, topic.partitions().size())
+                                .mapToObj(index -> new TopicIdPartition(id, index))))
+                .toList();
+    }
+
     /** By topic and partition; nothing of topics that are gone. */
     private Collection<GroupFigures.Lag> lags(
-            String group, List<GroupOffset> offsets, Set<TopicIdPartition> assigned, long nowMs) {
+            String group,
+            Set<TopicIdPartition> read,
+            List<GroupOffset> offsets,
+            Set<TopicIdPartition> assigned,
+            long nowMs) {
         Map<TopicIdPartition, Long> positions = new HashMap<>();
-        assigned.forEach(id -> positions.put(id, NO_OFFSET));
+        read.forEach(id -> positions.put(id, NO_OFFSET));
         offsets.forEach(offset -> positions.put(offset.id(), offset.offset()));
         ClusterImage topics = image.get();
         Map<String, GroupFigures.Lag> lags = new TreeMap<>();
@@ -209,7 +230,7 @@ public final class GroupLag {
         int partition = settings.get().ofPartitions() ? id.partition() : -1;
         EndHistory history = histories.get(id);
         long start = logStarts.getOrDefault(id, 0L);
-        if (history == null || (position < 0 && history.end() > start)) {
+        if (history == null || (position < 0 && history.end() > start) || position > history.end()) {
             return new GroupFigures.Lag(group, topic, partition, 0, 0, 1, 0, hasMember);
         }
         long next = Math.max(position, start);

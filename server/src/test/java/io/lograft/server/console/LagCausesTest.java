@@ -123,6 +123,24 @@ class LagCausesTest {
                 .join();
         consume("quota", own(node.client("limited")), 500);
 
+        backlog("offset-beyond-end", 1, 10);
+        client.admin()
+                .alterGroupOffsets(
+                        "offset-beyond-end",
+                        Map.of(new TopicPartition("offset-beyond-end", 0), new OffsetAndMetadata(5_000)))
+                .join();
+
+        backlog("records-deleted", 1, 10);
+        client.admin()
+                .deleteRecords(new TopicPartition("records-deleted", 0), 10)
+                .join();
+
+        client.admin().createTopic(new NewTopic("partly", 2, 1)).join();
+        send("partly", 10, i -> 1);
+        client.admin()
+                .alterGroupOffsets("partly", Map.of(new TopicPartition("partly", 0), new OffsetAndMetadata(0)))
+                .join();
+
         backlog("healthy", 2, 0);
         everyTick(() -> send("healthy", 10, i -> i % 2));
         consume("healthy", client, 500);
@@ -134,6 +152,8 @@ class LagCausesTest {
         List.of(
                         "no-members",
                         "no-commits",
+                        "offset-beyond-end",
+                        "records-deleted",
                         "stuck-member",
                         "hot-partition",
                         "slow-consumers",
@@ -141,11 +161,12 @@ class LagCausesTest {
                         "open-transaction",
                         "quota")
                 .forEach(cause -> expected.put(cause, List.of(cause)));
+        expected.put("partly", List.of("no-commits"));
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> client.admin().listGroups().join().stream()
                                 .filter(group -> group.members() > 0)
                                 .count()
-                        == expected.size() - 1);
+                        == expected.size() - 4);
 
         Map<String, CompletableFuture<JsonObject>> diagnoses = new TreeMap<>();
         expected.keySet()

@@ -146,6 +146,25 @@ class GroupLagTest {
         assertEquals(List.of(new GroupFigures.Lag("readers", "flights", -1, 0, 0, 1, 0, true)), figures.lags());
     }
 
+    @Test
+    void aPartitionInWhichAStoppedGroupHasNoOffsetHasAnUnknownLag() {
+        coordinator.groups = List.of("readers");
+        commit(100, 1_000);
+        coordinator.offsets = coordinator.offsets.subList(0, 1);
+        start(false, 100);
+        look();
+        assertEquals(1, figures.lags().get(0).unknownPartitions());
+    }
+
+    @Test
+    void anOffsetBeyondTheEndHasAnUnknownLag() {
+        coordinator.groups = List.of("readers");
+        commit(5_000, 1_000);
+        start(false, 100);
+        look();
+        assertEquals(1, figures.lags().get(0).unknownPartitions());
+    }
+
     private void start(boolean ofPartitions, int lagsMax) {
         serve(node, 1);
         serve(other, 2);

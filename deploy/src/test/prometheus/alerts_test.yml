@@ -68,6 +68,17 @@ tests:
   - interval: 1m
     input_series:
       - series: 'lograft_fenced{instance="a:9095",job="lograft"}'
+        values: '0x20'
+      - series: 'lograft_session_live{instance="a:9095",job="lograft"}'
+        values: '0x20'
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LograftBrokerFenced",alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_fenced{instance="a:9095",job="lograft"}'
         values: '1x20'
     promql_expr_test:
       - expr: ALERTS{alertname="LograftBrokerFenced",alertstate="firing"}
@@ -158,6 +169,41 @@ tests:
         values: '0x20'
     alert_rule_test:
       - alertname: LograftLossyElection
+        eval_time: 10m
+        exp_alerts: []
+  # LograftReplicaDamaged
+  - interval: 1m
+    input_series:
+      - series: 'lograft_replicas_damaged_total{instance="a:9095",job="lograft"}'
+        values: '2x90 3x90'
+      - series: 'process_start_time_seconds{instance="a:9095",job="lograft"}'
+        values: '0x180'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftReplicaDamaged",alertstate="firing"}
+        eval_time: 5m
+        exp_samples: &damaged
+          - labels: 'ALERTS{alertname="LograftReplicaDamaged",alertstate="firing",severity="warning",job="lograft",instance="a:9095"}'
+            value: 1
+      - expr: ALERTS{alertname="LograftReplicaDamaged",alertstate="firing"}
+        eval_time: 95m
+        exp_samples: *damaged
+    alert_rule_test:
+      - alertname: LograftReplicaDamaged
+        eval_time: 80m
+        exp_alerts: []
+  # LograftClockWrong
+  - interval: 1m
+    input_series:
+      - series: 'lograft_time_seconds{instance="a:9095",job="lograft"}'
+        values: '5+60x10 4260+60x10'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftClockWrong",alertstate="firing"}
+        eval_time: 18m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftClockWrong",alertstate="firing",severity="warning",job="lograft",instance="a:9095"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftClockWrong
         eval_time: 10m
         exp_alerts: []
   # LograftPartitionsOffline
@@ -807,4 +853,20 @@ tests:
     alert_rule_test:
       - alertname: LograftQueueRecordsWaiting
         eval_time: 25m
+        exp_alerts: []
+  # An alert stays while its node has no controller, and so cannot know.
+  - interval: 1m
+    input_series:
+      - series: 'lograft_session_live{instance="a:9095",job="lograft"}'
+        values: '1x3 0x9 1x9'
+      - series: 'lograft_partitions_under_min_isr{instance="a:9095",job="lograft"}'
+        values: '1x3 stale _x9 0x9'
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LograftUnderMinIsr",alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - value: 1
+    alert_rule_test:
+      - alertname: LograftUnderMinIsr
+        eval_time: 15m
         exp_alerts: []

@@ -7,12 +7,13 @@
 groups:
   - name: lograft
     rules:
-      # Present while a target of the job is down or denied, or a partition has no leader, and for two minutes more.
+      # Present while a target of the job is down, denied or without a controller, or a partition has no leader, and for two minutes more.
       - record: lograft:incomplete
         expr: >-
           count by (job) (
             min_over_time(up{job=~".*lograft.*"}[2m]) == 0
             or max_over_time(lograft_metrics_denied[2m]) > 0
+            or min_over_time(lograft_session_live[2m]) == 0
             or max_over_time(lograft_partitions_offline[2m]) > 0
           )
 
@@ -59,7 +60,7 @@ groups:
           runbook: docs/runbooks/LograftControllerUnstable.md
 
       - alert: LograftBrokerFenced
-        expr: lograft_fenced == 1
+        expr: lograft_fenced == 1 or lograft_session_live == 0
         for: 2m
         labels:
           severity: warning
@@ -118,6 +119,17 @@ groups:
           summary: "Partitions of {{ $labels.job }} may have lost acknowledged records ({{ $labels.cause }})"
           description: "In the last hour, a replica was elected that was not known to have all acknowledged records."
           runbook: docs/runbooks/LograftLossyElection.md
+
+      - alert: LograftReplicaDamaged
+        expr: >-
+          increase(lograft_replicas_damaged_total[1h]) > 0
+          or lograft_replicas_damaged_total > 0 and on (job, instance) time() - process_start_time_seconds < 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.instance }} has found damaged replicas"
+          description: "In the last hour, replicas were corrupt, empty or older. They are copied again from their leaders."
+          runbook: docs/runbooks/LograftReplicaDamaged.md
 
       - alert: LograftUnderMinIsr
         expr: >-
@@ -325,6 +337,16 @@ groups:
           summary: "Node {{ $labels.instance }} uses {{ $value | humanizePercentage }} of the files it may open"
           description: "At the limit it can neither open logs nor take connections."
           runbook: docs/runbooks/LograftOpenFiles.md
+
+      - alert: LograftClockWrong
+        expr: abs(lograft_time_seconds - timestamp(lograft_time_seconds)) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from that of Prometheus by {{ $value | humanizeDuration }}"
+          description: "With a clock that is ahead, retention deletes records too early."
+          runbook: docs/runbooks/LograftClockWrong.md
 
       - alert: LograftLimitReached
         expr: lograft_limit_reached == 1

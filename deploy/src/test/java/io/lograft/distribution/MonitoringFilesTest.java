@@ -84,6 +84,11 @@ final class MonitoringFilesTest {
         String tests = Files.readString(RULE_TESTS);
         assertEquals(alerts, find(tests, "ALERTS\\{alertname=\"(\\w+)\",alertstate=\"firing\"\\}"), "tests that fire");
         assertEquals(alerts, find(tests, "alertname: (\\w+)"), "tests that keep quiet");
+        Set<String> injected = new TreeSet<>();
+        Stream.of(NodeFaults.all(), FeatureFaults.all(), ServiceFaults.all())
+                .flatMap(faults -> faults)
+                .forEach(fault -> injected.addAll(fault.alertNames()));
+        assertEquals(alerts, injected, "faults of FaultAlertsIT");
     }
 
     private static Set<String> find(String text, String pattern) {

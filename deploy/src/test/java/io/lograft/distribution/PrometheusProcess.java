@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 final class PrometheusProcess {
     private static final Pattern RULES = Pattern.compile("rule_files:\\n {2}- '(.*)'");
-    private static final Pattern TIMES = Pattern.compile("(for: |\\[|_seconds\\) > )(\\d+)([smh]?)");
+    private static final Pattern TIMES = Pattern.compile("(for: |\\[|_seconds\\)? > )(\\d+)([smh]?)");
     private static final Map<String, Integer> UNIT_SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600);
 
     private final Process process;

@@ -15,6 +15,7 @@ import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.PartitionEnded;
 import io.lograft.proto.v1.PartitionStart;
+import io.lograft.proto.v1.PartitionWaiting;
 import io.lograft.proto.v1.Position;
 import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.proto.v1.SubscribeCredit;
@@ -345,6 +346,23 @@ class SubscribeTest {
         assertEquals(ErrorCode.NONE, endOf(subscriber, 2));
         assertEquals(ErrorCode.NONE, subscriber.closed.code());
         assertEquals(0, bench.node(1).gateway.openWork());
+    }
+
+    @Test
+    void aSubscriberIsToldWhyItWaits() {
+        var subscriber = subscribe(1, all());
+        FakeNode former = bench.node(bench.partition(topic, 1).leader);
+        bench.moveLeader(bench.partition(topic, 1), -1);
+        former.onCommit();
+        bench.scheduler.runFor(11_000);
+        PartitionWaiting notice = subscriber.heard.stream()
+                .filter(SubscribeResponse::hasWaiting)
+                .findFirst()
+                .orElseThrow()
+                .getWaiting();
+        assertEquals(1, notice.getPartition());
+        assertTrue(notice.getReason().contains("leader"), notice::toString);
+        assertNull(subscriber.closed);
     }
 
     @Test

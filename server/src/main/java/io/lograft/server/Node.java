@@ -225,6 +225,7 @@ final class Node {
         http.add(new HttpPage("/threads", "a thread dump", ProcessPages::threads));
         NodeFigures figures = new NodeFigures(parts.metrics());
         figures.bind(parts.options());
+        figures.bind(httpLoop().clock());
         parts.security().ifPresent(figures::bind);
         parts.voter().ifPresent(figures::bind);
         parts.broker().ifPresent(figures::bind);
@@ -249,7 +250,7 @@ final class Node {
         LogStore logs = store.logs();
         NodeDataPlane dataPlane = broker.open(logs, store.disks(), live);
         NodeFigures figures = new NodeFigures(parts.metrics());
-        figures.bind(dataPlane.metrics());
+        figures.bind(broker, dataPlane.metrics());
         new ReplicaMetrics(dataPlane, httpLoop(), topicSettings()).bindTo(parts.metrics());
         figures.bind(dataPlane.groups());
         figures.bind(dataPlane.transactions());
@@ -343,7 +344,8 @@ final class Node {
         EventLoop http = httpLoop();
         NodeProblems problems = new NodeProblems(id, http);
         problems.watch(new DiskProblems(id, store.disks(), parts.directories()::unusable));
-        problems.watch(new ReplicaProblems(id, broker.view()::image, broker.losses()::elections, http.clock()));
+        problems.watch(new ReplicaProblems(
+                id, broker.view()::image, broker.losses()::elections, broker.losses()::damagedReplicas, http.clock()));
         problems.watch(new GroupProblems(id, parts.metrics().groups()::newest, http.clock()));
         problems.watch(new LinkProblems(requests.links()::figures, http.clock()));
         problems.add(() -> TierCheck.findings(id, requests.tiers().status()));

@@ -1,5 +1,6 @@
 package io.lograft.server;
 
+import io.lograft.base.Clock;
 import io.lograft.base.Latencies;
 import io.lograft.base.Version;
 import io.lograft.broker.partition.Racks;
@@ -26,6 +27,7 @@ import io.lograft.server.store.NodeStore;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -37,18 +39,22 @@ final class NodeFigures {
         this.metrics = metrics;
     }
 
+    void bind(Clock clock) {
+        metrics.bind(Metric.TIME, () -> clock.wallMs() / 1_000);
+    }
+
     void bind(NodeOptions options) {
         String node = options.nodeId().toString();
         metrics.bindAll(Metric.NODE, into -> into.value(1, node, Version.current()));
         metrics.bind(Metric.METRICS_DENIED, () -> 0);
     }
 
-    void bind(DataPlaneMetrics figures) {
+    void bind(Broker broker, DataPlaneMetrics figures) {
         metrics.bind(Metric.REPLICAS, figures::replicas);
         metrics.bind(Metric.LEADERS, figures::leaders);
         metrics.bind(Metric.REPLICAS_OFFLINE, figures::offline);
-        metrics.bind(Metric.UNDER_REPLICATED, figures::underReplicated);
-        metrics.bind(Metric.UNDER_MIN_ISR, figures::underMinIsr);
+        bindWhileLive(broker, Metric.UNDER_REPLICATED, figures::underReplicated);
+        bindWhileLive(broker, Metric.UNDER_MIN_ISR, figures::underMinIsr);
         metrics.bind(Metric.ISR_SHRINKS, figures::isrShrinks);
         metrics.bind(Metric.ISR_EXPANDS, figures::isrExpands);
         metrics.bind(Metric.TRUNCATIONS, figures::truncations);
@@ -108,21 +114,34 @@ final class NodeFigures {
         Supplier<ClusterImage> image = broker.view()::image;
         metrics.bind(Metric.METADATA_VERSION, () -> image.get().version());
         metrics.bind(Metric.BROKERS, () -> image.get().brokers().size());
-        metrics.bind(
+        bindWhileLive(
+                broker,
                 Metric.BROKERS_FENCED,
                 () -> image.get().brokers().stream().filter(BrokerImage::fenced).count());
         metrics.bind(Metric.TOPIC_COUNT, () -> image.get().topics().size());
-        metrics.bind(
-                Metric.PARTITIONS_OFFLINE, () -> count(image.get(), (configs, partition) -> !partition.hasLeader()));
-        metrics.bind(Metric.PARTITIONS_DATA_LOST, () -> count(image.get(), LostData::awaitsOperator));
+        bindWhileLive(
+                broker,
+                Metric.PARTITIONS_OFFLINE,
+                () -> count(image.get(), (configs, partition) -> !partition.hasLeader()));
+        bindWhileLive(broker, Metric.PARTITIONS_DATA_LOST, () -> count(image.get(), LostData::awaitsOperator));
         metrics.bind(
                 Metric.PARTITIONS_BELOW_FACTOR,
                 () -> ReplicaProblems.belowFactor(image.get()).values().stream()
                         .mapToLong(ReplicaProblems.Shortfall::partitions)
                         .sum());
+        metrics.bind(Metric.REPLICAS_DAMAGED, broker.losses()::damagedReplicas);
         metrics.bindAll(Metric.LOSSY_ELECTIONS, into -> {
             for (Losses.Election cause : Losses.Election.values()) {
                 into.value((double) broker.losses().elections(cause), LossWatch.label(cause));
+            }
+        });
+    }
+
+    /** Without a controller, no failure reaches the metadata, so its counts of failures are unknown. */
+    private void bindWhileLive(Broker broker, Metric metric, LongSupplier count) {
+        metrics.bindAll(metric, into -> {
+            if (broker.session().live()) {
+                into.value(count.getAsLong());
             }
         });
     }

@@ -68,7 +68,7 @@ public final class PrometheusSetup {
             login = "\n    basic_auth:\n      username: " + LocalService.OWNER + "\n      password_file: "
                     + quoted(local.passwordFile().toString());
         }
-        return "  - job_name: " + local.service() + login + "\n    static_configs:\n      - targets: ["
+        return "  - job_name: lograft-" + local.service() + login + "\n    static_configs:\n      - targets: ["
                 + quoted(local.address().toString()) + "]\n";
     }
 

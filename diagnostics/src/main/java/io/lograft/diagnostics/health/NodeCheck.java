@@ -34,7 +34,8 @@ final class NodeCheck {
         findings.add(new Finding(
                 Severity.CRITICAL,
                 "no-controller",
-                "no controller is responding: nothing can be created or changed, and no failed leader is replaced. A majority of the"
+                "no controller is responding: writes may wait, nothing can be created or changed, no failed leader is replaced, and"
+                        + " the other findings may be out of date. A majority of the"
                         + " voters (nodes " + list(cluster.voters()) + ") must run and reach each other",
                 restart(cluster.voters())));
     }

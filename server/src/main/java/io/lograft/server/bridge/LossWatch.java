@@ -4,13 +4,16 @@ import io.lograft.base.TopicId;
 import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Losses;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs this broker's partitions that wait for an operator, and counts its elections that may have lost records. The elected
+ * Logs this broker's partitions that wait for an operator, and counts its damaged replicas and its elections that may have lost records. The elected
  * broker counts, because it is certain to see the election. Runs on the intake loop; any thread reads the counts.
  */
 @NullMarked
@@ -28,6 +31,8 @@ public final class LossWatch implements MetadataWatcher {
     private final int self;
     private final Supplier<String> incarnation;
     private final Map<Losses.Election, Long> elections = new ConcurrentHashMap<>();
+
+    private final AtomicLong damaged = new AtomicLong();
 
     /** Before that, the metadata describes the directories of an earlier start. */
     private boolean registered;
@@ -76,8 +81,21 @@ public final class LossWatch implements MetadataWatcher {
         return elections.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** How often a replica of this broker was found to lack records that it may have had. */
+    public long damagedReplicas() {
+        return damaged.get();
+    }
+
+    private boolean isDamaged(@Nullable PartitionImage partition) {
+        ReplicaFault fault = partition == null ? null : partition.fault(self);
+        return fault != null && fault.kind() == FaultKind.LOSSY;
+    }
+
     private void onChange(TopicImage topic, int index, @Nullable PartitionImage before) {
         PartitionImage after = topic.partition(index);
+        if (registered && isDamaged(after) && !isDamaged(before)) {
+            damaged.incrementAndGet();
+        }
         if (after.leader() == self && before != null) {
             Losses.election(topic.configs(), before, after).ifPresent(cause -> count(topic, index, cause));
         } else if (registered && topic.hasLostData(after) && after.hasReplicaOn(self)) {

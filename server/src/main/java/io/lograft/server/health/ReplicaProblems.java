@@ -13,18 +13,25 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Partitions that were assigned fewer replicas than their data asks for, and elections that may have lost records. */
+/** Partitions that were assigned fewer replicas than their data asks for, damaged replicas, and elections that may have lost records. */
 public final class ReplicaProblems implements NodeProblems.Source {
     private final int broker;
     private final Supplier<ClusterImage> image;
     private final LongSupplier lossyElections;
-    private final RecentGrowth<Integer> elections;
+    private final LongSupplier damagedReplicas;
+    private final RecentGrowth<String> recent;
 
-    public ReplicaProblems(int broker, Supplier<ClusterImage> image, LongSupplier lossyElections, Clock clock) {
+    public ReplicaProblems(
+            int broker,
+            Supplier<ClusterImage> image,
+            LongSupplier lossyElections,
+            LongSupplier damagedReplicas,
+            Clock clock) {
         this.broker = broker;
         this.image = image;
         this.lossyElections = lossyElections;
-        this.elections = new RecentGrowth<>(clock, true);
+        this.damagedReplicas = damagedReplicas;
+        this.recent = new RecentGrowth<>(clock, true);
     }
 
     /** So many of a topic's partitions have fewer replicas than {@code factor}. */
@@ -64,7 +71,14 @@ public final class ReplicaProblems implements NodeProblems.Source {
 
     @Override
     public Stream<Finding> look() {
-        long lossy = elections.note(broker, lossyElections.getAsLong());
+        long lossy = recent.note("elections", lossyElections.getAsLong());
+        long damaged = recent.note("replicas", damagedReplicas.getAsLong());
+        Finding damage = Finding.ofFeature(
+                Severity.HINT,
+                "replica-damaged",
+                "broker " + broker + " has recently found " + damaged
+                        + " of its replicas corrupt, empty or older; its log names them",
+                "see the runbook LograftReplicaDamaged");
         Finding loss = Finding.ofFeature(
                 Severity.HINT,
                 "lossy-election",
@@ -72,7 +86,9 @@ public final class ReplicaProblems implements NodeProblems.Source {
                         + " partitions although it may lack acknowledged records; its log names them",
                 "see the runbook LograftLossyElection");
         return Stream.concat(
-                Stream.of(loss).filter(finding -> lossy > 0),
+                Stream.concat(
+                        Stream.of(loss).filter(finding -> lossy > 0),
+                        Stream.of(damage).filter(finding -> damaged > 0)),
                 belowFactor(image.get()).entrySet().stream()
                         .map(topic -> Finding.ofFeature(
                                 Severity.DEGRADED,

@@ -51,6 +51,12 @@ public enum Metric {
             "Elections of this broker that may have lost acknowledged records. The cause is accepted, unclean,"
                     + " flush_async or disk_failure.",
             "cause"),
+    REPLICAS_DAMAGED(
+            MetricSection.NODE,
+            COUNTER,
+            "lograft_replicas_damaged_total",
+            "Replicas of this broker that were found corrupt, empty or older, or that may have lost records in a power failure."),
+    TIME(MetricSection.NODE, GAUGE, "lograft_time_seconds", "The time on the node's system clock, since 1970."),
 
     REPLICAS(MetricSection.REPLICATION, GAUGE, "lograft_replicas", "Replicas on this node."),
     LEADERS(MetricSection.REPLICATION, GAUGE, "lograft_leaders", "Partitions that this node leads."),
@@ -370,7 +376,7 @@ public enum Metric {
             MetricSection.GROUPS,
             GAUGE,
             "lograft_group_lag_unknown_partitions",
-            "Partitions whose lag is unknown, because the leader does not respond, or a member has committed nothing in a partition that has records. The lag of a group, or the waiting records of a queue, are then a lower bound, which is omitted if it is 0.",
+            "Partitions whose lag is unknown, because the leader does not respond, or because the group has no offset in a partition that has records, or one beyond its end. The lag of a group, or the waiting records of a queue, are then a lower bound, which is omitted if it is 0.",
             "group",
             "topic"),
     GROUP_DELETED_UNREAD(

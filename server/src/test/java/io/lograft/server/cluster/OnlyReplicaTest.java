@@ -58,6 +58,7 @@ class OnlyReplicaTest {
             start(node, volume);
             try (LograftClient client = LograftClient.connect(node.clientAddress())) {
                 readUntilTheDamageIsFound(client, node);
+                awaitMetric(node, "lograft_replicas_damaged_total 1.0");
                 assertEquals(1, client.admin().acceptLoss("", List.of(), false).join());
             }
             assertEquals(0, send(node));

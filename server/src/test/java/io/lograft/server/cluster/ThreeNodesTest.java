@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.ManagedChannel;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.netty.NettyChannelBuilder;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.RealDisk;
 import io.lograft.client.Consumer;
@@ -23,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +120,33 @@ class ThreeNodesTest {
         }
         nodes.all().forEach(node -> assertEquals(143, node.stop()));
         assertSameReplicas(temp.resolve("data-1/data"), disk);
+    }
+
+    @Test
+    @Tag("long")
+    void aNodeWithoutAQuorumIsNotReadyAndReportsNoCountsOfFailures() {
+        NodeProcess last = nodes.node(1);
+        ManagedChannel channel = NettyChannelBuilder.forTarget(last.clientAddress())
+                .usePlaintext()
+                .build();
+        Callable<ServingStatus> status = () -> HealthGrpc.newBlockingStub(channel)
+                .check(HealthCheckRequest.getDefaultInstance())
+                .getStatus();
+        try {
+            await().atMost(PATIENCE).until(status, ServingStatus.SERVING::equals);
+            nodes.node(2).kill();
+            nodes.node(3).kill();
+            await().atMost(PATIENCE).until(() -> !last.ready());
+            await().atMost(PATIENCE).until(status, ServingStatus.NOT_SERVING::equals);
+            await().atMost(PATIENCE).until(() -> !last.get("/metrics").contains("lograft_partitions_offline "));
+
+            nodes.start(nodes.node(2));
+            nodes.awaitReady(last);
+            await().atMost(PATIENCE).until(status, ServingStatus.SERVING::equals);
+            await().atMost(PATIENCE).until(() -> last.get("/metrics").contains("lograft_partitions_offline 0"));
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private void restartThird(LograftClient client) {

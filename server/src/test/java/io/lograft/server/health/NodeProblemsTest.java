@@ -74,7 +74,7 @@ final class NodeProblemsTest {
         TestImages history = new TestImages();
         TopicId offsets = new TopicId(1, 1);
         TopicId orders = new TopicId(1, 2);
-        problems.add(new ReplicaProblems(1, history::image, () -> 0, clock));
+        problems.add(new ReplicaProblems(1, history::image, () -> 0, () -> 0, clock));
         history.step(cluster(), broker(1, "a"), broker(2, "b"));
         history.step(topic(offsets, "__consumer_offsets"), partitions(offsets, 4, 1));
         assertEquals(List.of(), kinds());

@@ -173,6 +173,13 @@ test('dead letters are inspected and redriven once, and a reset says that it rep
   await expect(rows(page, 'Messages')).toContainText(['easy', 'broken', 'flaky', 'broken']);
 });
 
+test('a SQL result names the zone of its timestamps', async ({ page }) => {
+  await page.goto(`${cluster.url}#/sql?sql=${encodeURIComponent('SELECT FROM_UNIXTIME(1000) AS moment, 1 AS n')}`);
+  await click(page, 'Run');
+  await expect(rows(page, 'Results')).toContainText(['1970-01-01T00:00:01']);
+  await expect(page.getByRole('columnheader')).toContainText(['moment (UTC)', 'n']);
+});
+
 test('a query streams its rows, and is terminated from the list', async ({ page }) => {
   await page.goto(`${cluster.url}#/sql?sql=${encodeURIComponent('SELECT COUNT(*) AS n FROM flights')}`);
   await click(page, 'Run');

@@ -4,7 +4,8 @@ import { count } from '../common/format.js';
 import { badge, muted, notice, table } from '../common/ui.js';
 
 /** @import {Row, SqlLine} from '../common/model.js' */
-/** @typedef {{columns: string[], rows: Row[], total: number, push: boolean}} Result */
+/** @typedef {{name: string, zone?: string}} Column */
+/** @typedef {{columns: Column[], rows: Row[], total: number, push: boolean}} Result */
 
 const ROWS_MAX = 500;
 const PARTS_MAX = 40;
@@ -18,9 +19,9 @@ function cell(value) {
   return text.length > CELL_LENGTH_MAX ? `${text.slice(0, CELL_LENGTH_MAX)}…` : text;
 }
 
-/** @param {string[]} names @param {Row[]} rows */
-export const columnsOf = (names, rows) => names.map((name) => ({
-  title: name,
+/** @param {Column[]} columns @param {Row[]} rows */
+export const columnsOf = (columns, rows) => columns.map(({ name, zone }) => ({
+  title: zone ? `${name} (${zone})` : name,
   class: typeof rows[0]?.[name] === 'number' ? 'code number' : 'code',
   cell: (/** @type {Row} */ row) => cell(row[name]),
 }));
@@ -48,7 +49,7 @@ export function useResults() {
 
   /** @param {SqlLine} line */
   function takeLine(line) {
-    if (line.columns) add((output.value.open = { columns: line.columns.map((column) => column.name), rows: [], total: 0, push: Boolean(line.push) }));
+    if (line.columns) add((output.value.open = { columns: line.columns, rows: [], total: 0, push: Boolean(line.push) }));
     const note = line.message ?? line.warning;
     if (note) add(note);
     const row = line.row ?? (line.deleted && { ...line.deleted, $deleted: true });

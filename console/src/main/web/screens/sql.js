@@ -74,7 +74,7 @@ function queryList(rows, onChanged) {
     },
   });
   return table('Running queries', rows, [
-    ...columnsOf(Object.keys(rows[0]), rows).map((column) => (/^(statement|error)$/.test(column.title) ? { ...column, class: 'code wrap' } : column)),
+    ...columnsOf(Object.keys(rows[0]).map((name) => ({ name })), rows).map((column) => (/^(statement|error)$/.test(column.title) ? { ...column, class: 'code wrap' } : column)),
     { title: 'Actions', class: 'controls', cell: (row) => dangerButton('Terminate', () => terminate(String(Object.values(row)[0]))) },
   ]);
 }

@@ -68,15 +68,18 @@ final class ResultPrinter implements SqlClient.Listener {
     }
 
     @Override
-    public void columns(List<String> names, boolean follows) {
+    public void columns(List<SqlClient.Column> described, boolean follows) {
         end();
-        columns = names;
+        columns = described.stream().map(SqlClient.Column::name).toList();
         push = follows;
         widths = IntStream.generate(() -> follows ? PUSH_WIDTH_MIN : 0)
-                .limit(names.size())
+                .limit(columns.size())
                 .toArray();
         if (!json) {
-            add(names.stream().map(Terminal::printable).toList());
+            add(described.stream()
+                    .map(column -> column.name() + (column.zone().isEmpty() ? "" : " (" + column.zone() + ")"))
+                    .map(Terminal::printable)
+                    .toList());
         }
     }
 

@@ -46,10 +46,13 @@ public final class SqlClient {
         }
     }
 
+    /** A result's column. The zone is that of its timestamps, or empty. */
+    public record Column(String name, String zone) {}
+
     /** Receives a script's output. */
     public interface Listener {
         /** Starts a result. */
-        default void columns(List<String> names, boolean push) {}
+        default void columns(List<Column> columns, boolean push) {}
 
         void row(ObjectNode row, boolean deleted);
 
@@ -153,7 +156,9 @@ public final class SqlClient {
             listener.columns(
                     event.path("columns")
                             .valueStream()
-                            .map(column -> column.get("name").asText())
+                            .map(column -> new Column(
+                                    column.get("name").asText(),
+                                    column.path("zone").asText()))
                             .toList(),
                     event.get("push").asBoolean());
         } else if (event.has("message")) {

@@ -2,6 +2,7 @@ package io.lograft.sql.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lograft.sql.engine.Results;
 import io.lograft.sql.http.exchange.Exchange;
 import io.lograft.sql.schema.Json;
@@ -9,7 +10,10 @@ import io.lograft.sql.schema.Types;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.jspecify.annotations.Nullable;
 
 /** A response's body: one JSON object per line, and an empty line as a heartbeat. */
@@ -20,11 +24,29 @@ final class EventStream implements Results {
 
     private final Exchange exchange;
     private boolean buffered;
+    private boolean utc;
 
-    private record ColumnEntry(String name, String type) {}
+    private record ColumnEntry(
+            String name,
+            String type,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String zone) {}
 
     EventStream(Exchange exchange) {
         this.exchange = exchange;
+    }
+
+    /** In a session with another zone, some timestamps are in that zone and others in UTC, and their types do not say which. */
+    void setUtc(boolean utc) {
+        this.utc = utc;
+    }
+
+    /** The zone of the timestamps that are written without one. */
+    private @Nullable String zone(LogicalType type) {
+        return utc && LogicalTypeChecks.hasNested(type, part -> part.is(LogicalTypeRoot.TIMESTAMP_WITHOUT_TIME_ZONE))
+                ? "UTC"
+                : null;
     }
 
     @Override
@@ -33,7 +55,8 @@ final class EventStream implements Results {
         event.put(
                 "columns",
                 type.getFields().stream()
-                        .map(field -> new ColumnEntry(field.getName(), Types.shown(field.getType())))
+                        .map(field ->
+                                new ColumnEntry(field.getName(), Types.shown(field.getType()), zone(field.getType())))
                         .toList());
         event.put("query", query);
         event.put("push", push);

@@ -204,7 +204,8 @@ public final class HttpApi {
             owner = passwordFile.isEmpty() ? null : new OwnerLogin(passwordFile.get());
             this.logins = logins;
             loopback = services.settings().bindAddress().isLoopbackAddress();
-            statements = new StatementsRoute(new Executor(services));
+            statements = new StatementsRoute(
+                    new Executor(services), services.planner().defaults());
             ksqlDb = new KsqlDbApi(services);
             metrics = new Metrics(services.persistent(), services.transients());
         }

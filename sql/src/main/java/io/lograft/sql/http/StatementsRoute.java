@@ -27,6 +27,7 @@ final class StatementsRoute {
     private static final String TYPE = "application/x-ndjson";
 
     private final Executor executor;
+    private final Map<String, String> defaults;
 
     private record Body(@Nullable String sql, @Nullable SessionBody session) {}
 
@@ -41,7 +42,8 @@ final class StatementsRoute {
             int column,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean denied) {}
 
-    StatementsRoute(Executor executor) {
+    StatementsRoute(Executor executor, Map<String, String> defaults) {
+        this.defaults = defaults;
         this.executor = executor;
     }
 
@@ -100,6 +102,7 @@ final class StatementsRoute {
             while (script.hasNext()) {
                 Statement statement = script.next();
                 position = statement.position();
+                events.setUtc(session.localZone(defaults).isEmpty());
                 Session next = executor.execute(statement, session, exchange.access(), events);
                 if (!next.equals(session)) {
                     session = next;

@@ -88,6 +88,10 @@ public final class FlinkErrors {
         if (message.contains("implementation method 'retract'")) {
             return "COLLECT_SET, TOPK and TOPKDISTINCT cannot follow the updates of a table; use COLLECT_LIST, or a stream";
         }
+        if (message.contains("in versioned table, but no row time attribute")
+                || message.startsWith("getTable(ObjectPath, long)")) {
+            return "FOR SYSTEM_TIME AS OF cannot read a table's earlier rows; for the row as of each record's time, write FROM stream JOIN table ON ... without it";
+        }
         if (message.startsWith("Querying an unbounded table")) {
             return "one of the query's tables has no end; add EMIT CHANGES";
         }

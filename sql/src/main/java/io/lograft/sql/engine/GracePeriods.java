@@ -17,6 +17,7 @@ import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalM
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalOverAggregateBase;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalRank;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalRel;
+import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalTemporalJoin;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalTemporalSort;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalWindowAggregateBase;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalWindowDeduplicate;
@@ -67,6 +68,8 @@ final class GracePeriods {
             return Optional.of("MATCH_RECOGNIZE");
         } else if (node instanceof StreamPhysicalTemporalSort) {
             return Optional.of("ORDER BY a time");
+        } else if (node instanceof StreamPhysicalTemporalJoin) {
+            return Optional.of("FOR SYSTEM_TIME AS OF");
         } else if (node instanceof StreamPhysicalRank rank
                 && RankUtil.isDeduplication(rank)
                 && RankUtil.outputInsertOnlyInDeduplicate(job, RankUtil.keepLastDeduplicateRow(rank.orderKey()))) {

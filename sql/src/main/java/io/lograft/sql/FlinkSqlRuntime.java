@@ -11,6 +11,7 @@ import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.sql.SqlRuntime;
 import io.lograft.sql.catalog.Metastore;
+import io.lograft.sql.catalog.TopicTimes;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.Clients;
 import io.lograft.sql.engine.FlinkCluster;
@@ -111,11 +112,13 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 Metastore metastore = new Metastore(topics, settings.prefix());
                 ServiceLock lock = ServiceLock.of(settings, metastore.jobName(""));
                 FlinkCluster cluster = FlinkCluster.open(settings)) {
-            Planner planner = new Planner(settings, cluster, metastore, topics);
+            TopicTimes times = new TopicTimes(metastore, topics);
+            Planner planner = new Planner(settings, cluster, metastore, topics, times);
             Services services = new Services(
                     settings,
                     topics,
                     metastore,
+                    times,
                     planner,
                     new QueryRunner(planner, cluster),
                     new TransientQueries(settings, metastore.version()),
@@ -129,6 +132,7 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                     new TableCopies(topics));
             HttpApi http = new HttpApi(services, tls, logins);
             if (takeOver(services, http, lock)) {
+                times.noteEarlierWriters();
                 try {
                     serve(services, http);
                 } finally {

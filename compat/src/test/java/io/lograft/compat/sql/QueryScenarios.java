@@ -42,6 +42,7 @@ record QueryScenarios(SqlCluster cluster) {
                 dynamicTest("a record in a backlog is late for its own partition", this::lateInBacklog),
                 dynamicTest("a time in the future makes no other record late", this::futureTime),
                 dynamicTest("a bounded query ends at its limit, before its input does", this::limit),
+                dynamicTest("a result's header names the zone of its timestamps", this::zones),
                 dynamicTest("a declared stream keeps a blank before a string", this::blanks),
                 dynamicTest("with ksqlDB's semantics, a window's update is one record", this::windowUpdates),
                 dynamicTest("a push query's first and last value may be NULL", this::firstAndLastValues),
@@ -215,6 +216,16 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
         cluster.terminateQueryOf("numbered");
     }
 
+    private void zones() throws Exception {
+        String output = cluster.workspace.run("""
+        ./lograft sql -e "SELECT FROM_UNIXTIME(1000) AS moment, ARRAY[FROM_UNIXTIME(0)] AS moments, 1 AS n"
+        ./lograft sql -e "SET 'sql.dialect' = 'flink'; SET 'table.local-time-zone' = 'Asia/Tokyo'; SELECT LOCALTIMESTAMP AS tokyo"
+        """).output();
+        assertTrue(
+                output.matches("(?s).*moment \\(UTC\\) +moments \\(UTC\\) +n\n1970-01-01T00:00:01 .*\ntokyo\n.*"),
+                output);
+    }
+
     private void keyLookups() throws Exception {
         cluster.rows("""
         CREATE TABLE patrons (id STRING PRIMARY KEY, tier STRING) WITH (partitions=1);
@@ -310,8 +321,12 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
 
         cluster.rows("CREATE TABLE booked AS " + counts + "; CREATE TABLE rebooked AS SELECT * FROM booked");
         String limited = "CREATE OR REPLACE TABLE booked AS " + counts + " HAVING id < 2";
+        cluster.rows("CREATE STREAM confirmed AS " + join.formatted("rebooked"));
         String error = cluster.error(limited);
-        assertTrue(error.contains("CTAS_REBOOKED"), error);
+        assertTrue(error.contains("CSAS_CONFIRMED"), error);
+        cluster.rows("DROP STREAM confirmed DELETE TOPIC;" + limited);
+        error = cluster.error(join.formatted("rebooked"));
+        assertTrue(error.contains("rebooked does not record when"), error);
         cluster.rows("DROP TABLE rebooked DELETE TOPIC; DROP TABLE booked DELETE TOPIC");
 
         cluster.rows(limited + "; CREATE TABLE rebooked AS SELECT * FROM booked");

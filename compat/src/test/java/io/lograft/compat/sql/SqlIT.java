@@ -78,6 +78,7 @@ final class SqlIT {
         return Stream.of(
                         Stream.concat(new StatementScenarios(cluster).all(), new KsqlScenarios(cluster).all()),
                         new QueryScenarios(cluster).all(),
+                        new JoinScenarios(cluster).all(),
                         new KsqlDbApiScenarios(cluster).all())
                 .flatMap(scenarios -> scenarios);
     }
@@ -196,5 +197,12 @@ final class SqlIT {
 
         Files.move(state.resolve("elsewhere"), checkpoints);
         eventually().until(() -> cluster.queryOf("click_counts").get("error").isNull());
+    }
+
+    @Test
+    @Order(8)
+    @Tag("long")
+    void aJoinRefusesTheTablesThatAnEarlierReleaseHasWritten() throws Exception {
+        new JoinScenarios(cluster).assertEarlierTablesAreRefused();
     }
 }

@@ -36,6 +36,8 @@ public final class Metastore implements AutoCloseable {
     public final Section<FlinkObject> flinkObjects = new Section<>("flink/", FlinkObject.class);
     public final Section<CustomType> types = new Section<>("type/", CustomType.class);
     public final Section<StoredQuery> queries = new Section<>("query/", StoredQuery.class);
+    final Section<TopicTimes.Written> written = new Section<>("topic/", TopicTimes.Written.class);
+    private final List<Section<?>> sections = List.of(relations, flinkObjects, types, queries, written);
 
     private final Topics topics;
     private final TopicPartition partition;
@@ -131,9 +133,7 @@ public final class Metastore implements AutoCloseable {
         if (!isOwner()) {
             throw new SqlError("another SQL server has taken over " + topic() + "; connect to that one");
         }
-        if (json != null
-                && relations.bytes() + flinkObjects.bytes() + types.bytes() + queries.bytes() + json.length()
-                        > BYTES_MAX) {
+        if (json != null && sections.stream().mapToLong(Section::bytes).sum() + json.length() > BYTES_MAX) {
             throw new SqlError("the catalog is at its limit of " + (BYTES_MAX >> 20) + " MiB; drop what is unused");
         }
         append(key, json);
@@ -163,7 +163,7 @@ public final class Metastore implements AutoCloseable {
         if (key.equals(OWNER)) {
             owner = String.valueOf(value);
         }
-        List.of(relations, flinkObjects, types, queries).forEach(section -> section.apply(key, value));
+        sections.forEach(section -> section.apply(key, value));
     }
 
     @Override

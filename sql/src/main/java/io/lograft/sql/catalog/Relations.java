@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.apache.flink.table.types.logical.VarCharType;
 import org.apache.kafka.common.TopicPartition;
@@ -34,17 +35,20 @@ public final class Relations {
 
     private final Metastore metastore;
     private final Topics topics;
+    private final TopicTimes times;
     private final Access access;
     private final Predicate<String> hidden;
     private final Map<String, Relation> used = new LinkedHashMap<>();
     private final Map<String, Map<TopicPartition, Long>> ends = new HashMap<>();
     private final Set<String> notices = new LinkedHashSet<>();
+    private final Set<String> joined = ConcurrentHashMap.newKeySet();
     private @Nullable Set<String> topicNames;
     private @Nullable String missing;
     private boolean restoring;
 
     /** @param hidden names that the session has given another meaning */
-    public Relations(Metastore metastore, Topics topics, Access access, Predicate<String> hidden) {
+    public Relations(Metastore metastore, Topics topics, TopicTimes times, Access access, Predicate<String> hidden) {
+        this.times = times;
         this.access = access;
         this.metastore = metastore;
         this.topics = topics;
@@ -67,6 +71,16 @@ public final class Relations {
                 .filter(relation -> access.sees(relation.topic()));
         found.ifPresentOrElse(relation -> used.put(relation.name(), relation), () -> missing = name);
         return found;
+    }
+
+    /** Throws {@code SqlError} unless the table's row as of a time is known. */
+    public void joinAsOf(Relation table) {
+        times.join(table, joined);
+    }
+
+    /** The topics of the tables that are joined as of a time. Any thread may read this set while it grows. */
+    public Set<String> joined() {
+        return joined;
     }
 
     /** From now on no relation is found. Flink would refuse a stored plan whose columns differ from today's, instead of using its own. */

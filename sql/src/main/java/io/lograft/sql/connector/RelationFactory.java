@@ -42,6 +42,10 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
     public static final ConfigOption<Boolean> NULL_KEYS =
             ConfigOptions.key("null-keys").booleanType().defaultValue(false);
 
+    /** Table option: {@link Operators#ROWS_STAY}, but a query's replacement may change it. */
+    public static final ConfigOption<Boolean> ROWS_STAY =
+            ConfigOptions.key("rows-stay").booleanType().defaultValue(false);
+
     /** Table option: how far ahead of the clock the sink's topic accepts a record's time. */
     public static final ConfigOption<Long> FUTURE_MS =
             ConfigOptions.key("future-ms").longType().defaultValue(Long.MAX_VALUE);
@@ -80,7 +84,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-        return Set.of(START, END, STAMPS, NULL_KEYS, FUTURE_MS);
+        return Set.of(START, END, STAMPS, NULL_KEYS, ROWS_STAY, FUTURE_MS);
     }
 
     @Override
@@ -113,7 +117,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                 DataType.getFieldNames(context.getPhysicalRowDataType()),
                 options.get(STAMPS),
                 options.get(NULL_KEYS),
-                context.getConfiguration().get(Operators.ROWS_STAY),
+                options.get(ROWS_STAY) || context.getConfiguration().get(Operators.ROWS_STAY),
                 context.getConfiguration().get(Operators.TIMES_DELETIONS),
                 options.get(FUTURE_MS));
     }

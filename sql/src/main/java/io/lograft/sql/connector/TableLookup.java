@@ -73,12 +73,6 @@ public final class TableLookup extends LookupFunction {
             throw new SqlError(
                     "a join with the table " + relation.name() + " must compare its whole primary key with =");
         }
-        if (exact && timeField >= 0 && relation.untimed()) {
-            throw new SqlError(
-                    "the derived table " + relation.name()
-                            + " does not record when each of its rows changed or was deleted, so this join could match a row of another time;"
-                            + " join the tables that it is made from, or for its current rows, first SET 'sql.join.rows' = 'current'");
-        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.Relations;
 import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.catalog.TopicCatalog;
+import io.lograft.sql.catalog.TopicTimes;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.CredentialsFile;
 import io.lograft.sql.connector.RelationFactory;
@@ -63,14 +64,17 @@ public final class Planner {
     private final FlinkCluster cluster;
     private final Metastore metastore;
     private final Topics topics;
+    private final TopicTimes times;
     private final Map<String, String> jobClient;
 
-    public Planner(Settings settings, FlinkCluster cluster, Metastore metastore, Topics topics) throws IOException {
+    public Planner(Settings settings, FlinkCluster cluster, Metastore metastore, Topics topics, TopicTimes times)
+            throws IOException {
         jobClient = CredentialsFile.write(settings.stateDirectory().resolve("client.properties"), settings.client());
         this.settings = settings;
         this.cluster = cluster;
         this.metastore = metastore;
         this.topics = topics;
+        this.times = times;
     }
 
     String jobName(TransientQueries.Query query) {
@@ -87,7 +91,7 @@ public final class Planner {
 
     /** The names of one statement. Temporary tables, and every name in another catalog, are left to Flink. */
     public Relations relations(Session session, Access access) {
-        Relations all = new Relations(metastore, topics, access, name -> false);
+        Relations all = new Relations(metastore, topics, times, access, name -> false);
         if (session.setup().isEmpty()) {
             return all;
         }
@@ -95,7 +99,7 @@ public final class Planner {
         Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         temporary.addAll(List.of(flink.listTemporaryTables()));
         boolean elsewhere = !TopicCatalog.NAME.equals(flink.getCurrentCatalog());
-        return new Relations(metastore, topics, access, name -> elsewhere || temporary.contains(name));
+        return new Relations(metastore, topics, times, access, name -> elsewhere || temporary.contains(name));
     }
 
     /** The Flink options that a session and a query ask for. */
@@ -141,7 +145,7 @@ public final class Planner {
                         .withConfiguration(configuration)
                         .withClassLoader(cluster.functions().loader())
                         .build());
-        PlannerRules.install(flink, configuration.get(RelationFactory.EXACT));
+        PlannerRules.install(flink, configuration.get(RelationFactory.EXACT), relations::joinAsOf);
         register(flink, new TopicCatalog(metastore, relations, range));
         flink.loadModule("ksql", new KsqlModule(configuration.get(RelationFactory.EXACT)));
         flink.loadModule("jars", cluster.functions());

@@ -1,6 +1,8 @@
 package io.lograft.sql.engine;
 
+import io.lograft.sql.schema.Relation;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.rex.RexExecutor;
 import org.apache.flink.configuration.ConfigOption;
@@ -27,8 +29,12 @@ public final class PlannerRules {
 
     private PlannerRules() {}
 
-    /** Overflows go unchecked only in the replacement of a query whose state has no room for the checks. */
-    public static void install(TableEnvironment environment, boolean checksOverflows) {
+    /**
+     * Overflows go unchecked only in the replacement of a query whose state has no room for the checks.
+     *
+     * @param asOf gets each table that is joined as of a record's time, and may refuse it
+     */
+    public static void install(TableEnvironment environment, boolean checksOverflows, Consumer<Relation> asOf) {
         TableConfig flink = environment.getConfig();
         CalciteConfigBuilder calcite = new CalciteConfigBuilder()
                 .replaceSqlParserConfig(
@@ -42,12 +48,13 @@ public final class PlannerRules {
                     "old rows",
                     (root, context) -> StreamPhysicalRetractingJoin.whereNeeded(root));
             streaming.addLast("grace periods", (root, context) -> GracePeriods.require(root));
-            calcite.replaceStreamProgram(
-                            checked(streaming, FlinkStreamProgram.DEFAULT_REWRITE(), FlinkStreamProgram.LOGICAL()))
+            calcite.replaceStreamProgram(checked(
+                            streaming, FlinkStreamProgram.DEFAULT_REWRITE(), FlinkStreamProgram.LOGICAL(), asOf))
                     .replaceBatchProgram(checked(
                             FlinkBatchProgram.buildProgram(flink),
                             FlinkBatchProgram.DEFAULT_REWRITE(),
-                            FlinkBatchProgram.LOGICAL()));
+                            FlinkBatchProgram.LOGICAL(),
+                            asOf));
             checkConstants(((PlannerBase) ((TableEnvironmentImpl) environment).getPlanner())
                     .plannerContext()
                     .getCluster()
@@ -74,15 +81,15 @@ public final class PlannerRules {
      * recognized the windows around them.
      */
     private static <C extends FlinkOptimizeContext> FlinkChainedProgram<C> checked(
-            FlinkChainedProgram<C> program, String foldingPhase, String logicalPhase) {
+            FlinkChainedProgram<C> program, String foldingPhase, String logicalPhase, Consumer<Relation> asOf) {
         program.addBefore(
                 foldingPhase, "overflows", (root, context) -> new OverflowChecks(root.getCluster()).check(root));
         program.addBefore(
                 logicalPhase,
                 "joins",
-                (root, context) -> ShortcutUtils.unwrapTableConfig(root).get(JOINS_CURRENT_ROWS)
-                        ? root
-                        : StreamTableJoins.check(root));
+                (root, context) -> new StreamTableJoins(
+                                ShortcutUtils.unwrapTableConfig(root).get(JOINS_CURRENT_ROWS), asOf)
+                        .check(root));
         program.addBefore(logicalPhase, "sums", (root, context) -> SumChecks.check(root));
         return program;
     }

@@ -2,6 +2,7 @@ package io.lograft.sql.engine;
 
 import io.lograft.service.access.AccessFailure;
 import io.lograft.sql.access.Access;
+import io.lograft.sql.catalog.Relations;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,11 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Admits the statements that use Flink or a consumer for as long as their request lasts. Thread-safe. */
@@ -40,12 +43,14 @@ public final class TransientQueries {
         private final boolean push;
         private final Results out;
         private final Access access;
+        private final Set<String> joined;
         private volatile boolean terminated;
         private volatile boolean dismissed;
         private volatile @Nullable AccessFailure refusal;
 
-        private Query(String statement, boolean push, Access access, Results out) {
-            this.access = access;
+        private Query(String statement, boolean push, Relations relations, Results out) {
+            access = relations.access();
+            joined = relations.joined();
             this.out = out;
             this.statement = statement;
             this.push = push;
@@ -109,7 +114,7 @@ public final class TransientQueries {
     }
 
     /** Waits for a slot, unless only push queries hold them, which do not end by themselves. */
-    public Query admit(String statement, boolean push, Access access, Results out) throws IOException {
+    public Query admit(String statement, boolean push, Relations relations, Results out) throws IOException {
         long startedNs = System.nanoTime();
         waiting.incrementAndGet();
         try {
@@ -128,9 +133,14 @@ public final class TransientQueries {
         } finally {
             waiting.decrementAndGet();
         }
-        Query query = new Query(statement, push, access, out);
+        Query query = new Query(statement, push, relations, out);
         running.put(query.id, query);
         return query;
+    }
+
+    /** The topics that each query joins as of a time, by its ID. */
+    public Map<String, Set<String>> joins() {
+        return all().stream().collect(Collectors.toMap(Query::id, query -> query.joined));
     }
 
     public List<Query> all() {

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param time null if ROWTIME is the record's timestamp
  * @param statement that declared it; empty for a topic whose columns were inferred
  * @param owner the principal that declared it; null without a login
- * @param untimed whether it is a derived table whose records may lack the time of the change that caused them, so that its row as of a time
- *     is unknown
  */
 public record Relation(
         String name,
@@ -31,8 +29,7 @@ public record Relation(
         @Nullable EventTime time,
         boolean readOnly,
         String statement,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String owner,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean untimed)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String owner)
         implements Serializable {
     /** The key columns of a windowed table, beside those of its GROUP BY. */
     public static final List<String> WINDOW_BOUNDS = List.of("WINDOWSTART", "WINDOWEND");
@@ -47,24 +44,6 @@ public record Relation(
 
     /** The column that gives ROWTIME, and its pattern if it is a string. */
     public record EventTime(String column, @Nullable String pattern) implements Serializable {}
-
-    public Relation(
-            String name,
-            Kind kind,
-            String topic,
-            List<Column> columns,
-            Encoding key,
-            Encoding value,
-            @Nullable EventTime time,
-            boolean readOnly,
-            String statement,
-            @Nullable String owner) {
-        this(name, kind, topic, columns, key, value, time, readOnly, statement, owner, false);
-    }
-
-    public Relation asUntimed() {
-        return new Relation(name, kind, topic, columns, key, value, time, readOnly, statement, owner, true);
-    }
 
     public boolean table() {
         return kind == Kind.TABLE;

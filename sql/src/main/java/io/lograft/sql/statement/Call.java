@@ -41,7 +41,7 @@ record Call(Services services, Statement statement, Session session, Relations r
     }
 
     TransientQueries.Query admit(boolean push) throws IOException {
-        return services.transients().admit(statement.text(), push, access(), out);
+        return services.transients().admit(statement.text(), push, relations, out);
     }
 
     QueryRunner.Request request(Translation translation, TransientQueries.Query query) {

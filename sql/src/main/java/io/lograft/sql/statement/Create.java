@@ -171,9 +171,8 @@ final class Create {
         String topic = with.topic(name);
         call.access().use(Right.Operation.WRITE.on(topic));
         ResultEncodings encodings = new ResultEncodings(call.relations(), with, topic);
-        Relation defined = relation(
+        Relation relation = relation(
                 topic, columns, encodings.key(columns, translation.result().windowMs()), encodings.value(), false);
-        Relation relation = isUntimed(defined, translation.result()) ? defined.asUntimed() : defined;
         warnOfBareAvro(relation, warnings);
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
                 && relation.value().format() != Format.JSON) {
@@ -207,13 +206,6 @@ final class Create {
         }
         warnings.addAll(plan.start(id, name, relation, compiled));
         return "created " + kind() + " " + name + " and query " + id;
-    }
-
-    /** A deletion has no value for a timestamp column, and a replaced table keeps its earlier records. */
-    private boolean isUntimed(Relation sink, Translation.Result result) {
-        return result.untimed()
-                || (result.timesDeletions() && sink.time() != null)
-                || metastore.relations.find(name).filter(Relation::untimed).isPresent();
     }
 
     private Context context() {

@@ -75,8 +75,8 @@ record Drop(Call call) {
             call.services().persistent().terminate(query);
         }
         call.services().copies().forget(relation);
-        if (deleteTopic && call.services().topics().describe(relation.topic()).isPresent()) {
-            call.services().topics().delete(relation.topic());
+        if (deleteTopic) {
+            call.services().times().delete(relation.topic());
         }
         metastore.relations.remove(name);
     }

@@ -1,5 +1,6 @@
 package io.lograft.sql.statement;
 
+import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.grammar.DialectParser.ColumnListContext;
 import io.lograft.sql.grammar.DialectParser.InsertQueryContext;
@@ -9,6 +10,7 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.KsqlDbLimits;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
@@ -32,17 +34,17 @@ record InsertQuery(Call call) {
                         .isPresent()) {
             throw KsqlDbLimits.refusal(insert, "INSERT INTO ... SELECT into a table");
         }
-        Optional<Relation> stream = call.relations()
+        Optional<Relation> sink = call.relations()
                 .find(Words.text(insert.objectName()))
-                .filter(sink -> !sink.table()
-                        && insert.columnList() == null
-                        && !call.session().isBatch());
-        Translation translation = QueryTranslator.translate(
-                insert.topQuery(), stream.isPresent() ? Target.STREAM : Target.EXTERNAL, call.context());
-        if (stream.isPresent()) {
-            intoStream(insert, stream.get(), translation);
+                .filter(found -> insert.columnList() == null && !call.session().isBatch());
+        Optional<Translation> timed = sink.flatMap(found -> found.table()
+                ? timedChanges(insert, found)
+                : Optional.of(QueryTranslator.translate(insert.topQuery(), Target.STREAM, call.context())));
+        if (timed.isPresent()) {
+            into(insert, sink.orElseThrow(), timed.get());
             return;
         }
+        Translation translation = QueryTranslator.translate(insert.topQuery(), Target.EXTERNAL, call.context());
         execute(
                 Sql.join(List.of(target(insert.objectName(), insert.columnList()), translation.sql())),
                 translation,
@@ -57,8 +59,36 @@ record InsertQuery(Call call) {
                 columns == null ? Sql.EMPTY : QueryTranslator.standalone(columns, call.context()));
     }
 
+    /** The query as that of a derived table, if that has this table's key and the time of each change. Flink's own INSERT takes the others. */
+    private Optional<Translation> timedChanges(InsertQueryContext insert, Relation table) {
+        Topics topics = call.services().topics();
+        boolean expires =
+                topics.config(table.topic(), "cleanup.policy").orElse("").contains("delete")
+                        && !topics.config(table.topic(), "retention.ms").equals(Optional.of("-1"));
+        Context context = call.context().filling(table).withExpiringResult(expires);
+        try {
+            Translation translation = QueryTranslator.translate(insert.topQuery(), Target.TABLE, context);
+            return Optional.of(translation)
+                    .filter(found ->
+                            !found.result().untimed() && hasKeyOf(table, new PersistentPlan(call, found).columns()));
+        } catch (SqlError notDerivable) {
+            return Optional.empty();
+        }
+    }
+
+    /** A cast could give two rows one key. */
+    private static boolean hasKeyOf(Relation table, List<Column> columns) {
+        return columns.size() == table.columns().size()
+                && IntStream.range(0, columns.size()).allMatch(i -> {
+                    Column wanted = table.columns().get(i);
+                    return columns.get(i).role() == wanted.role()
+                            && (wanted.role() != Column.Role.KEY
+                                    || columns.get(i).logicalType().equals(wanted.logicalType()));
+                });
+    }
+
     /** Unlike Flink's own INSERT, this keeps each record's time and key. */
-    private void intoStream(InsertQueryContext insert, Relation sink, Translation translation) throws IOException {
+    private void into(InsertQueryContext insert, Relation sink, Translation translation) throws IOException {
         String id;
         List<String> warnings;
         synchronized (call.services().metastore()) {

@@ -3,6 +3,7 @@ package io.lograft.sql.statement;
 import io.lograft.base.text.Values;
 import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.catalog.TopicCatalog;
+import io.lograft.sql.catalog.TopicTimes;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.engine.FlinkErrors;
@@ -51,6 +52,10 @@ final class PersistentPlan {
     private final List<Relation> sources = new ArrayList<>();
     private @Nullable Table result;
     private @Nullable RecordEncoder encoder;
+    /** Null if the sink is one of Flink's own tables. */
+    private @Nullable String topic;
+    /** Whether each record that the query writes has the time of its cause. Flink's own INSERT gives it the time of writing. */
+    private boolean timed;
 
     PersistentPlan(Call call, Translation translation) {
         this.call = call;
@@ -102,17 +107,39 @@ final class PersistentPlan {
         Table rows = keepsKey || !translation.result().trailing().contains(Trailing.TOMBSTONE)
                 ? ordered
                 : ordered.filter(Expressions.$(Trailing.TOMBSTONE.column).isFalse());
-        TableDescriptor descriptor = TableDescriptor.forConnector(RelationFactory.IDENTIFIER)
+        TableDescriptor.Builder descriptor = TableDescriptor.forConnector(RelationFactory.IDENTIFIER)
                 .schema(schema.build())
                 .option(RelationFactory.RELATION, Json.write(sink))
                 .option(RelationFactory.STAMPS, sink.time() != null)
                 .option(
                         RelationFactory.NULL_KEYS,
                         call.session().followsKsqlDb() && translation.result().partitioned())
-                .option(RelationFactory.FUTURE_MS, futureMs(sink.topic()))
-                .build();
-        return FlinkErrors.translating(
-                translation.sql(), () -> runnable(rows.insertInto(descriptor).compilePlan()));
+                .option(RelationFactory.FUTURE_MS, futureMs(sink.topic()));
+        // If Flink cannot derive the key, it deletes a row before each update, and that deletion would have the time of
+        // writing.
+        if (sink.table()
+                && !translation.result().untimed()
+                && !translation.result().timesDeletions()
+                && !translation.sessions()) {
+            descriptor.option(RelationFactory.ROWS_STAY, true);
+        }
+        String plan = FlinkErrors.translating(
+                translation.sql(),
+                () -> runnable(rows.insertInto(descriptor.build()).compilePlan()));
+        timed = timesRecords(sink)
+                && !(TopicTimes.passesDeletions(plan, options)
+                        && sources.stream()
+                                .map(Relation::topic)
+                                .anyMatch(call.services().times()::isUntimed));
+        return plan;
+    }
+
+    /** A table's deletion has no value for a timestamp column. */
+    private boolean timesRecords(Relation sink) {
+        Translation.Result records = translation.result();
+        return sink.table()
+                ? !records.untimed() && !(records.timesDeletions() && sink.time() != null)
+                : records.trailing().contains(Trailing.TIME) || sink.time() != null;
     }
 
     /** The result's columns in the sink's order. ksqlDB matches key columns with key columns, and value columns with value columns. */
@@ -132,10 +159,10 @@ final class PersistentPlan {
     }
 
     /** How far ahead the topic lets a record's time be. One that a statement creates has no limit. */
-    private long futureMs(String topic) {
+    private long futureMs(String name) {
         Topics topics = call.services().topics();
-        return topics.describe(topic)
-                .flatMap(exists -> topics.config(topic, "message.timestamp.after.max.ms"))
+        return topics.describe(name)
+                .flatMap(exists -> topics.config(name, "message.timestamp.after.max.ms"))
                 .map(Long::valueOf)
                 .orElse(Long.MAX_VALUE);
     }
@@ -169,6 +196,7 @@ final class PersistentPlan {
             throw new SqlError(
                     "one NULL would stop this query; make every field of value_avro_schema a union with null, or omit it");
         }
+        topic = sink.topic();
         encoder = new RecordEncoder(sink, call.services().topics().registry());
         encoder.requireAnyRowFits();
         if (sink.table()) {
@@ -182,10 +210,30 @@ final class PersistentPlan {
         }
     }
 
-    /** Registers the sink's schemas, so that an incompatible one fails the statement and not the query. */
+    /** Registers the sink's schemas, so that an incompatible one fails the statement and not the query. Call it before the statement's other effects. */
     void register() {
+        requireUnjoined();
         if (encoder != null) {
             encoder.register();
+        }
+    }
+
+    private void requireUnjoined() {
+        if (topic != null && !timed) {
+            call.services()
+                    .times()
+                    .requireUnjoined(topic, call.services().transients().joins());
+        }
+    }
+
+    /** Call it once the sink's topic exists, and before the query is stored. */
+    void noteTimes() {
+        TopicTimes times = call.services().times();
+        synchronized (times) {
+            requireUnjoined();
+            if (topic != null) {
+                times.noteWriter(topic, timed);
+            }
         }
     }
 
@@ -199,6 +247,7 @@ final class PersistentPlan {
             warnings.add(
                     "the query reads only new records; to include existing ones, first SET 'auto.offset.reset' = 'earliest'");
         }
+        noteTimes();
         call.services()
                 .persistent()
                 .add(stored(id, sink, created, plan))

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /** CREATE OR REPLACE ... AS SELECT of an existing stream or table. Its query keeps its ID, offsets, state and transactions. */
 record Replace(Call call) {
-    private static final Set<String> CHANGEABLE = Set.of("name", "columns", "statement", "owner", "untimed");
+    private static final Set<String> CHANGEABLE = Set.of("name", "columns", "statement", "owner");
 
     /** Returns the message for the client. Hold the metastore's lock. */
     String execute(Relation next, PersistentPlan plan, String compiled, List<String> warnings) throws IOException {
@@ -33,9 +33,6 @@ record Replace(Call call) {
                     .orElseThrow(() -> new SqlError("it has no query that could continue"));
             call.access().requireManages(running.id(), running.ownerPrincipal());
             requireSameRecords(old, next);
-            if (next.untimed() && !old.untimed()) {
-                requireUnread(old);
-            }
             query = plan.stored(running.id(), next.name(), next, compiled).withPaused(running.paused());
             if (!timing(running).equals(timing(query))) {
                 throw new SqlError("its grace period, EMIT or semantics would change");
@@ -46,21 +43,13 @@ record Replace(Call call) {
                     + "; drop it first, or see docs/sql/reference.md for what may change");
         }
         plan.register();
+        plan.noteTimes();
         call.services()
                 .persistent()
                 .replace(query)
                 .ifPresent(error -> warnings.add("the query cannot start yet: " + error));
         call.services().copies().forget(old);
         return "replaced " + next.name() + " and query " + query.id();
-    }
-
-    /** A running query may join the table as of a time, or pass its times on. */
-    private void requireUnread(Relation table) {
-        for (StoredQuery reader : call.services().metastore().queries.all()) {
-            if (reader.active() && reader.reads(table.name())) {
-                throw new SqlError("it would no longer record when its rows change, and " + reader.id() + " reads it");
-            }
-        }
     }
 
     /** The topic keeps its old records, and other queries read it by the old definition. */

@@ -1,6 +1,7 @@
 package io.lograft.sql.statement;
 
 import io.lograft.sql.catalog.Metastore;
+import io.lograft.sql.catalog.TopicTimes;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.engine.PersistentQueries;
 import io.lograft.sql.engine.Planner;
@@ -13,6 +14,7 @@ public record Services(
         Settings settings,
         Topics topics,
         Metastore metastore,
+        TopicTimes times,
         Planner planner,
         QueryRunner runner,
         TransientQueries transients,

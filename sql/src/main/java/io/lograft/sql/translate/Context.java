@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.jspecify.annotations.Nullable;
 
 /** What all parts of one statement's translation share. Not thread-safe. */
 public final class Context {
@@ -29,6 +30,9 @@ public final class Context {
     boolean joinsCurrentRows;
     /** Whether the statement limits the retention of its result. */
     boolean resultExpires;
+    /** The table that the statement inserts into, if any. */
+    @Nullable
+    Relation filled;
 
     /** @param flink is asked at most once, and only if a type is needed that is not evident */
     public Context(
@@ -51,6 +55,11 @@ public final class Context {
 
     public Context withExpiringResult(boolean expires) {
         resultExpires = expires;
+        return this;
+    }
+
+    public Context filling(Relation table) {
+        filled = table;
         return this;
     }
 

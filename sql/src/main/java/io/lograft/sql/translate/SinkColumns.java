@@ -11,6 +11,7 @@ import io.lograft.sql.grammar.DialectParser.OverContext;
 import io.lograft.sql.grammar.DialectParser.QueryContext;
 import io.lograft.sql.grammar.DialectParser.ReferenceContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
+import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Trailing;
@@ -80,7 +81,7 @@ final class SinkColumns {
                 windowMs,
                 !select.partitions.isEmpty(),
                 Optional.ofNullable(scope.window).flatMap(Window::retention),
-                table && expressions.context.exact && !timesEveryChange(),
+                table && !(expressions.context.exact && timesEveryChange()),
                 table && timesDeletions());
     }
 
@@ -267,13 +268,13 @@ final class SinkColumns {
                     select.partitions.get(0), "PARTITION BY applies to streams; a table's key is its GROUP BY");
         }
         if (!aggregates) {
-            List<String> keys = primaryKey();
+            List<String> keys = upsertKey().orElseGet(this::primaryKey);
             if (keepsTime()) {
                 addTrailing(
                         Trailing.TIME,
                         timesDeletions()
                                 ? Sql.of(select, scope.sources.get(0).field(Pseudocolumn.LOGRAFT_AS_OF))
-                                : time(source -> true));
+                                : time(this::givesTime));
             }
             return keys;
         }
@@ -301,11 +302,27 @@ final class SinkColumns {
                             expressions.context.exact || scope.sources.get(0).isTable()
                                     ? KsqlModule.INTERNAL + "NEWEST("
                                     : "MAX(",
-                            time(source ->
-                                    source.isStream() || scope.sources.get(0).isTable()),
+                            time(this::givesTime),
                             ")"));
         }
         return keys;
+    }
+
+    /** A table that a stream looks up does not. */
+    private boolean givesTime(Source source) {
+        return source.isStream() || scope.sources.get(0).isTable();
+    }
+
+    /** A stream's record that is inserted into a table replaces the row with the key that it has in that table's key columns. */
+    private Optional<List<String>> upsertKey() {
+        List<String> names = list.names();
+        return Optional.ofNullable(expressions.context.filled)
+                .filter(table -> table.columns().size() == names.size()
+                        && !scope.sources.isEmpty()
+                        && scope.sources.get(0).isStream())
+                .map(table -> IntStream.of(table.indexes(Column.Role.KEY))
+                        .mapToObj(names::get)
+                        .toList());
     }
 
     /** Whether a table's rows get the time of those that they are made from, instead of the time of writing. A RETENTION would delete old ones at once. */
@@ -321,7 +338,11 @@ final class SinkColumns {
 
     /** Whether the result only filters and projects one table, so that each change has one record as its cause. */
     private boolean timesDeletions() {
-        return expressions.context.exact && !aggregates && scope.sources.size() == 1 && isPlainAndTimed();
+        return expressions.context.exact
+                && !aggregates
+                && scope.sources.size() == 1
+                && scope.sources.get(0).isTable()
+                && isPlainAndTimed();
     }
 
     /**
@@ -329,13 +350,11 @@ final class SinkColumns {
      * time, and two tables are not read in the order of their times.
      */
     private boolean timesEveryChange() {
-        if (timesDeletions()) {
-            return !Objects.requireNonNull(scope.sources.get(0).relation()).untimed();
-        }
-        return isPlainAndTimed()
-                && scope.sources.get(0).isStream()
-                && select.having == null
-                && IntStream.range(1, scope.sources.size()).allMatch(this::joinsWithoutRetractions);
+        return timesDeletions()
+                || (isPlainAndTimed()
+                        && scope.sources.get(0).isStream()
+                        && select.having == null
+                        && IntStream.range(1, scope.sources.size()).allMatch(this::joinsWithoutRetractions));
     }
 
     private boolean isPlainAndTimed() {

@@ -1,7 +1,6 @@
 package io.lograft.sql.translate;
 
 import io.lograft.sql.operator.Operators;
-import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Sql;
 import java.time.Duration;
@@ -46,7 +45,7 @@ public record Translation(
      * @param windowMs see {@link Layout#windowMs}
      * @param partitioned whether PARTITION BY gives the key
      * @param retention that its window asks for
-     * @param untimed see {@link Relation#untimed}
+     * @param untimed whether it is a table whose records may lack the time of the change that caused them
      * @param timesDeletions see {@link Operators#TIMES_DELETIONS}
      */
     public record Result(

@@ -46,6 +46,12 @@ final class StoredFormatTest {
     }
 
     @Test
+    void aTopicThatAQueryHasWritten() {
+        assertStable(TopicTimes.Written.class, """
+        {"topic":"a.b","timed":false}""");
+    }
+
+    @Test
     void aFlinkView() {
         assertStable(FlinkObject.class, """
         {"name":"v","properties":{"schema.0.name":"a"},"query":"SELECT 1"}""");

@@ -13,7 +13,7 @@ final class LocalFlink {
     static TableEnvironmentInternal open() {
         TableEnvironment flink = TableEnvironment.create(EnvironmentSettings.inBatchMode());
         flink.getConfig().set("parallelism.default", "1").set("table.local-time-zone", "UTC");
-        PlannerRules.install(flink, true);
+        PlannerRules.install(flink, true, table -> {});
         flink.loadModule("ksql", new KsqlModule(true));
         return (TableEnvironmentInternal) flink;
     }

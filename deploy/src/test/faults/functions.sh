@@ -49,6 +49,7 @@ overwrite() { printf 'damaged!' | dd of="$1" bs=1 seek="$2" conv=notrunc status=
 # The restart empties the node's cache, so the consumer's read finds the damage.
 corrupt() {
   restart_all
+  lg topic elect-leaders "$1"
   overwrite "$NODE/data/data/$1"-0*/00000000000000000000.log 100
   background "$LOGRAFT" consume "$1" --from-beginning
 }

@@ -114,21 +114,22 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 FlinkCluster cluster = FlinkCluster.open(settings)) {
             TopicTimes times = new TopicTimes(metastore, topics);
             Planner planner = new Planner(settings, cluster, metastore, topics, times);
+            PersistentQueries persistent = new PersistentQueries(
+                    settings,
+                    cluster,
+                    planner,
+                    metastore,
+                    topics,
+                    owner -> security == null ? Optional.empty() : owner.objection(security));
             Services services = new Services(
                     settings,
                     topics,
                     metastore,
                     times,
                     planner,
-                    new QueryRunner(planner, cluster),
+                    new QueryRunner(planner, cluster, persistent),
                     new TransientQueries(settings, metastore.version()),
-                    new PersistentQueries(
-                            settings,
-                            cluster,
-                            planner,
-                            metastore,
-                            topics,
-                            owner -> security == null ? Optional.empty() : owner.objection(security)),
+                    persistent,
                     new TableCopies(topics));
             HttpApi http = new HttpApi(services, tls, logins);
             if (takeOver(services, http, lock)) {

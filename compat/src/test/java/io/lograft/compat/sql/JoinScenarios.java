@@ -32,6 +32,7 @@ record JoinScenarios(SqlCluster cluster) {
     Stream<DynamicTest> all() {
         return Stream.of(
                 scenario("INSERT INTO a table keeps the times of rows and deletions", this::timedInserts),
+                scenario("a join waits for the queries that fill its table", this::chains),
                 scenario("an update of a total hides it from no later record", this::totals),
                 scenario("a join refuses a table that INSERT INTO fills without times", this::untimedInserts),
                 scenario("INSERT INTO cannot take the times from a running join", this::insertAfterJoin),
@@ -59,6 +60,22 @@ record JoinScenarios(SqlCluster cluster) {
         """);
         send(new ProducerRecord<String, String>("badges", 0, 3000L, "1", null));
         cluster.rows("INSERT INTO badges (ROWTIME, id, door) VALUES (5000, '3', 7)");
+    }
+
+    /** The first query commits late, so both joins would find the table empty. */
+    private void chains() throws Exception {
+        cluster.rows(EARLIEST + """
+                SET 'execution.checkpointing.interval' = '15 s';
+                CREATE TABLE first_copies AS SELECT * FROM badges;
+                SET 'execution.checkpointing.interval' = '1 s';
+                CREATE TABLE second_copies AS SELECT * FROM first_copies;
+                CREATE STREAM chained AS
+                """ + JOIN.formatted("second_copies"));
+
+        assertEquals(List.of(AS_OF), cluster.texts(JOIN.formatted("second_copies")));
+        cluster.awaitTexts("SELECT id, t, door FROM chained", AS_OF);
+        cluster.rows("DROP STREAM chained DELETE TOPIC; DROP TABLE second_copies DELETE TOPIC");
+        cluster.rows("DROP TABLE first_copies DELETE TOPIC");
     }
 
     private void timedInserts() throws Exception {

@@ -11,6 +11,7 @@ import io.lograft.sql.catalog.StoredQuery.Phase;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.Progress;
 import io.lograft.sql.connector.RelationFactory;
+import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.time.Duration;
@@ -78,7 +79,7 @@ public final class PersistentQueries {
      * A query's state at one moment.
      *
      * @param checkpointMs when the latest checkpoint completed, or 0
-     * @param failure the last one, unless a checkpoint has completed since
+     * @param failure the last one, unless a checkpoint has completed since; or else what it waits for
      */
     public record Report(
             StoredQuery query,
@@ -100,6 +101,12 @@ public final class PersistentQueries {
         volatile long failedMs;
         /** Whether the last job is known to have left no open transaction. */
         volatile boolean settled;
+
+        /** Why its job is not submitted yet. */
+        volatile @Nullable String waitsFor;
+
+        @Nullable
+        TableWriters writers;
 
         final AtomicLong failures = new AtomicLong();
         /** The cluster that the checkpoints are known to belong to. */
@@ -318,6 +325,8 @@ public final class PersistentQueries {
         if (query.paused()) {
             run.state = State.STARTING;
             run.error = null;
+            run.waitsFor = null;
+            run.writers = null;
             halt(query, run, active);
             return;
         }
@@ -382,8 +391,13 @@ public final class PersistentQueries {
     }
 
     private void start(StoredQuery query, Run run) {
-        run.settled = false;
         try {
+            if (mustWait(query, run)) {
+                // The last job's transaction must not expire meanwhile.
+                halt(query, run, List.of());
+                return;
+            }
+            run.settled = false;
             Map<String, String> options = new HashMap<>(RESTARTS);
             options.putAll(query.configuration());
             options.putAll(checkpoints(query.id()).resume());
@@ -404,6 +418,20 @@ public final class PersistentQueries {
             LOG.debug("cannot start {}", query.id(), failure);
             fail(query, run, FlinkErrors.cause(failure));
         }
+    }
+
+    private boolean mustWait(StoredQuery query, Run run) {
+        TableWriters writers =
+                run.writers != null ? run.writers : writers(TableWriters.sources(metastore, query), query.id());
+        Optional<String> behind = writers.behind();
+        run.writers = behind.isPresent() ? writers : null;
+        run.waitsFor =
+                behind.map(why -> "it has not started yet, because " + why).orElse(null);
+        return behind.isPresent();
+    }
+
+    TableWriters writers(Collection<Relation> sources, String queryId) {
+        return new TableWriters(metastore, topics, this::group, sources, queryId);
     }
 
     private static void fail(StoredQuery query, Run run, String error) {
@@ -452,7 +480,9 @@ public final class PersistentQueries {
                 progress,
                 checkpointMs,
                 run.failures.get(),
-                checkpointMs > run.failedMs && run.state != State.FAILED ? null : run.error);
+                checkpointMs > run.failedMs && run.state != State.FAILED
+                        ? run.waitsFor
+                        : Optional.ofNullable(run.error).orElse(run.waitsFor));
     }
 
     public List<Report> reports() {

@@ -9,9 +9,12 @@ import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.translate.Translation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.flink.table.api.TableException;
@@ -31,9 +34,12 @@ import org.apache.flink.types.RowKind;
 public final class QueryRunner {
     private static final long FOLDED_BYTES_MAX = 16L << 20;
     private static final int FOLDED_ROW_OVERHEAD_BYTES = 100;
+    private static final Duration WRITERS_POLL = Duration.ofMillis(200);
+    private static final Duration WRITERS_LIMIT = Duration.ofMinutes(1);
 
     private final Planner planner;
     private final FlinkCluster cluster;
+    private final PersistentQueries persistent;
 
     /** A query, and the relations with which it was translated. */
     public record Request(Translation translation, Session session, Relations relations, TransientQueries.Query query) {
@@ -42,12 +48,14 @@ public final class QueryRunner {
         }
     }
 
-    public QueryRunner(Planner planner, FlinkCluster cluster) {
+    public QueryRunner(Planner planner, FlinkCluster cluster, PersistentQueries persistent) {
+        this.persistent = persistent;
         this.planner = planner;
         this.cluster = cluster;
     }
 
     public void run(Request request, Results out) throws IOException {
+        awaitTableWriters(request, out);
         Translation translation = request.translation;
         Sql sql = translation.sql();
         TableResultInternal result = null;
@@ -79,6 +87,20 @@ public final class QueryRunner {
                 forward(job, request.limit(), out);
             }
             job.finish();
+        }
+    }
+
+    private void awaitTableWriters(Request request, Results out) throws IOException {
+        TableWriters writers = persistent.writers(request.relations.used(), request.query.id());
+        long startedNs = System.nanoTime();
+        for (Optional<String> behind = writers.behind(); behind.isPresent(); behind = writers.behind()) {
+            if (System.nanoTime() - startedNs > WRITERS_LIMIT.toNanos()) {
+                throw new SqlError("this join could match outdated rows, because " + behind.get()
+                        + "; run it again later, or PAUSE that query to join the table as it is");
+            }
+            request.query.requireRunning();
+            out.flush();
+            LockSupport.parkNanos(WRITERS_POLL.toNanos());
         }
     }
 

@@ -11,6 +11,7 @@ import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.sql.SqlRuntime;
 import io.lograft.sql.catalog.Metastore;
+import io.lograft.sql.catalog.TopicTimes;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.Clients;
 import io.lograft.sql.engine.FlinkCluster;
@@ -111,24 +112,28 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 Metastore metastore = new Metastore(topics, settings.prefix());
                 ServiceLock lock = ServiceLock.of(settings, metastore.jobName(""));
                 FlinkCluster cluster = FlinkCluster.open(settings)) {
-            Planner planner = new Planner(settings, cluster, metastore, topics);
+            TopicTimes times = new TopicTimes(metastore, topics);
+            Planner planner = new Planner(settings, cluster, metastore, topics, times);
+            PersistentQueries persistent = new PersistentQueries(
+                    settings,
+                    cluster,
+                    planner,
+                    metastore,
+                    topics,
+                    owner -> security == null ? Optional.empty() : owner.objection(security));
             Services services = new Services(
                     settings,
                     topics,
                     metastore,
+                    times,
                     planner,
-                    new QueryRunner(planner, cluster),
+                    new QueryRunner(planner, cluster, persistent),
                     new TransientQueries(settings, metastore.version()),
-                    new PersistentQueries(
-                            settings,
-                            cluster,
-                            planner,
-                            metastore,
-                            topics,
-                            owner -> security == null ? Optional.empty() : owner.objection(security)),
+                    persistent,
                     new TableCopies(topics));
             HttpApi http = new HttpApi(services, tls, logins);
             if (takeOver(services, http, lock)) {
+                times.noteEarlierWriters();
                 try {
                     serve(services, http);
                 } finally {

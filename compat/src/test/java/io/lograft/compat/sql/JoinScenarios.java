@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -33,6 +35,7 @@ record JoinScenarios(SqlCluster cluster) {
         return Stream.of(
                 scenario("INSERT INTO a table keeps the times of rows and deletions", this::timedInserts),
                 scenario("a join waits for the queries that fill its table", this::chains),
+                scenario("a join waits for a query that reads an undeclared topic", this::undeclaredSources),
                 scenario("an update of a total hides it from no later record", this::totals),
                 scenario("a join refuses a table that INSERT INTO fills without times", this::untimedInserts),
                 scenario("INSERT INTO cannot take the times from a running join", this::insertAfterJoin),
@@ -76,6 +79,24 @@ record JoinScenarios(SqlCluster cluster) {
         cluster.awaitTexts("SELECT id, t, door FROM chained", AS_OF);
         cluster.rows("DROP STREAM chained DELETE TOPIC; DROP TABLE second_copies DELETE TOPIC");
         cluster.rows("DROP TABLE first_copies DELETE TOPIC");
+    }
+
+    /** The writer reads a topic that nobody has declared, and looks up a table, in which it commits no offsets. */
+    private void undeclaredSources() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.local.bootstrapServer()))) {
+            admin.createTopics(List.of(new NewTopic("raw_swipes", 1, (short) 1)))
+                    .all()
+                    .get();
+        }
+        send(new ProducerRecord<>("raw_swipes", 0, 1500L, null, "{\"badge\":\"1\"}"));
+        cluster.rows(EARLIEST + """
+                CREATE TABLE uses AS SELECT r.badge AS id, MAX(b.door) AS door
+                FROM raw_swipes r JOIN badges b ON r.badge = b.id GROUP BY r.badge""");
+
+        assertEquals(
+                List.of("{'id':'1','t':2000,'door':5}", "{'id':'1','t':4000,'door':5}"),
+                cluster.texts(JOIN.formatted("uses")));
+        cluster.rows("DROP TABLE uses DELETE TOPIC");
     }
 
     private void timedInserts() throws Exception {

@@ -11,7 +11,6 @@ import io.lograft.sql.catalog.StoredQuery.Phase;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.Progress;
 import io.lograft.sql.connector.RelationFactory;
-import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.time.Duration;
@@ -154,7 +153,7 @@ public final class PersistentQueries {
             storeSink(query);
             Run run = run(query);
             start(query, run);
-            return Optional.ofNullable(run.error);
+            return Optional.ofNullable(run.error).or(() -> Optional.ofNullable(run.waitsFor));
         }
     }
 
@@ -425,12 +424,11 @@ public final class PersistentQueries {
                 run.writers != null ? run.writers : writers(TableWriters.sources(metastore, query), query.id());
         Optional<String> behind = writers.behind();
         run.writers = behind.isPresent() ? writers : null;
-        run.waitsFor =
-                behind.map(why -> "it has not started yet, because " + why).orElse(null);
+        run.waitsFor = behind.map(why -> "it waits, because " + why).orElse(null);
         return behind.isPresent();
     }
 
-    TableWriters writers(Collection<Relation> sources, String queryId) {
+    TableWriters writers(List<TableWriters.Input> sources, String queryId) {
         return new TableWriters(metastore, topics, this::group, sources, queryId);
     }
 

@@ -55,7 +55,7 @@ public final class QueryRunner {
     }
 
     public void run(Request request, Results out) throws IOException {
-        awaitTableWriters(request, out);
+        awaitTableWriters(request, "", out);
         Translation translation = request.translation;
         Sql sql = translation.sql();
         TableResultInternal result = null;
@@ -90,13 +90,16 @@ public final class QueryRunner {
         }
     }
 
-    private void awaitTableWriters(Request request, Results out) throws IOException {
-        TableWriters writers = persistent.writers(request.relations.used(), request.query.id());
+    private void awaitTableWriters(Request request, String sink, Results out) throws IOException {
+        List<TableWriters.Input> sources = request.relations.used().stream()
+                .filter(relation -> !relation.name().equalsIgnoreCase(sink))
+                .map(TableWriters.Input::of)
+                .toList();
+        TableWriters writers = persistent.writers(sources, request.query.id());
         long startedNs = System.nanoTime();
         for (Optional<String> behind = writers.behind(); behind.isPresent(); behind = writers.behind()) {
             if (System.nanoTime() - startedNs > WRITERS_LIMIT.toNanos()) {
-                throw new SqlError("this join could match outdated rows, because " + behind.get()
-                        + "; run it again later, or PAUSE that query to join the table as it is");
+                throw new SqlError("this join could match outdated rows, because " + behind.get());
             }
             request.query.requireRunning();
             out.flush();
@@ -205,7 +208,9 @@ public final class QueryRunner {
                 planner.open(request.session.setup(), request.relations, Range.EXISTING, options);
         Operation operation = FlinkErrors.translating(
                 insert, () -> flink.getParser().parse(insert.toString()).get(0));
-        checkSink.accept(((SinkModifyOperation) operation).getContextResolvedTable());
+        ContextResolvedTable sink = ((SinkModifyOperation) operation).getContextResolvedTable();
+        checkSink.accept(sink);
+        awaitTableWriters(request, sink.getIdentifier().getObjectName(), out);
         TableResultInternal result = FlinkErrors.translating(insert, () -> flink.executeInternal(operation));
         try (TransientJob job = new TransientJob(cluster, request.query, insert, result, out)) {
             while (!job.hasEnded()) {

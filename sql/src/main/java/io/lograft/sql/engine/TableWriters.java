@@ -8,7 +8,6 @@ import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.schema.Relation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,13 +42,13 @@ final class TableWriters {
             Metastore metastore,
             Topics topics,
             Function<StoredQuery, String> groups,
-            Collection<Relation> sources,
+            List<Input> sources,
             String self) {
         this.metastore = metastore;
         this.topics = topics;
         this.groups = groups;
         if (hasStream(sources)) {
-            upstream(sources.stream().filter(Relation::table).toList()).stream()
+            upstream(sources.stream().filter(Input::table).toList()).stream()
                     .filter(writer -> !writer.id().equals(self))
                     .filter(writer -> upstream(sources(metastore, writer)).stream()
                             .noneMatch(other -> other.id().equals(self)))
@@ -57,26 +56,38 @@ final class TableWriters {
         }
     }
 
-    static List<Relation> sources(Metastore metastore, StoredQuery query) {
+    /** A stream or a table that a query reads. */
+    record Input(String topic, boolean table) {
+        static Input of(Relation relation) {
+            return new Input(relation.topic(), relation.table());
+        }
+
+        /** A name that nobody has declared is a topic, which is read as a stream. */
+        static Input named(Metastore metastore, String name) {
+            return metastore.relations.find(name).map(Input::of).orElseGet(() -> new Input(name, false));
+        }
+    }
+
+    static List<Input> sources(Metastore metastore, StoredQuery query) {
         return query.sources().stream()
-                .flatMap(name -> metastore.relations.find(name).stream())
+                .map(name -> Input.named(metastore, name))
                 .toList();
     }
 
-    private static boolean hasStream(Collection<Relation> relations) {
+    private static boolean hasStream(List<Input> relations) {
         return relations.stream().anyMatch(relation -> !relation.table());
     }
 
-    private List<StoredQuery> upstream(List<Relation> relations) {
+    private List<StoredQuery> upstream(List<Input> relations) {
         List<StoredQuery> found = new ArrayList<>();
         collect(relations, new HashSet<>(), found);
         return found;
     }
 
-    private void collect(List<Relation> relations, Set<String> seen, List<StoredQuery> found) {
+    private void collect(List<Input> relations, Set<String> seen, List<StoredQuery> found) {
         for (StoredQuery query : metastore.queries.all()) {
-            boolean writes = metastore.relations.find(query.sink()).stream()
-                    .anyMatch(sink -> relations.stream().map(Relation::topic).anyMatch(sink.topic()::equals));
+            String topic = Input.named(metastore, query.sink()).topic();
+            boolean writes = relations.stream().map(Input::topic).anyMatch(topic::equals);
             if (writes && runs(query) && seen.add(query.id())) {
                 collect(sources(metastore, query), seen, found);
                 found.add(query);
@@ -99,8 +110,9 @@ final class TableWriters {
                     ? left(writer)
                     : 0;
             if (left > 0) {
-                return Optional.of("the query " + writer.id() + ", on which the joined table depends, has " + left
-                        + " offsets left to process");
+                return Optional.of(
+                        "the query " + writer.id() + ", on which the joined table depends, has " + left
+                                + " offsets left to process; if that does not change, see its EXPLAIN, or PAUSE it to join the table as it is");
             }
             pending.remove();
             targets.clear();
@@ -109,7 +121,7 @@ final class TableWriters {
     }
 
     private long left(StoredQuery writer) {
-        List<Relation> sources = sources(metastore, writer);
+        List<Input> sources = sources(metastore, writer);
         Map<TopicPartition, Long> ends = new HashMap<>();
         sources.stream()
                 // A query commits no offsets in the tables that it looks up.

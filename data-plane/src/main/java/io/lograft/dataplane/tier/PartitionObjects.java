@@ -60,13 +60,17 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
 
     /**
      * Fences the leaders of earlier epochs, and every earlier write whose outcome is unknown. {@code remembered} is the leader's
-     * latest manifest, which takes the place of a lost one.
+     * latest manifest, which takes the place of a lost or an older one.
      */
     CompletableFuture<Bucket.Stored<Manifest>> claim(
             Optional<Bucket.Stored<Manifest>> found, int leaderEpoch, Manifest remembered) {
         Manifest before = found.map(Bucket.Stored::value).orElse(Manifest.getDefaultInstance());
         if (before.getLeaderEpoch() > leaderEpoch) {
             throw Async.notReady("the leader of epoch " + before.getLeaderEpoch() + " has claimed its manifest");
+        }
+        if (found.isPresent() && remembered.getExtentsCount() > 0 && before.getLeaderEpoch() < leaderEpoch) {
+            // After the loss of the manifest, an earlier leader has written its own copy.
+            return replace(remembered.toBuilder(), found.get().version());
         }
         Manifest.Builder claimed = before.toBuilder().setLeaderEpoch(leaderEpoch);
         return found.isPresent() ? replace(claimed, found.get().version()) : create(claimed, remembered);

@@ -48,6 +48,10 @@ final class TierLeader {
 
     private @Nullable String version;
     private boolean agrees;
+
+    /** Whether a later leader has claimed the manifest, so that this one's copy must never replace a lost one. */
+    private boolean superseded;
+
     private boolean transactionsEnded;
     private boolean nothingToDelete;
     private boolean running;
@@ -226,21 +230,24 @@ final class TierLeader {
             if (found.isEmpty() && mode() == Tiering.Mode.DELETE) {
                 return objects.hasData().thenCompose(this::discardWithoutManifest);
             }
-            return objects.claim(found, leaderEpoch, manifest).thenApply(claimed -> {
-                if (!claimed.value().getExtentsList().equals(manifest.getExtentsList())) {
-                    retention.forget();
-                }
-                sweep.onClaim();
-                scrub.onClaim(claimed.value());
-                completeAtMs = Math.max(completeAtMs, claimed.value().getCoveredAtMs());
-                take(claimed);
-                if (hasPending() && completeAtMs > 0) {
-                    // The records may have waited under an earlier leader.
-                    pendingSinceMs = Math.min(
-                            pendingSinceMs, Math.max(completeAtMs, wallMs() - settings.uploadIntervalMs() / 2));
-                }
-                return true;
-            });
+            superseded |= found.filter(stored -> stored.value().getLeaderEpoch() > leaderEpoch)
+                    .isPresent();
+            return objects.claim(found, leaderEpoch, superseded ? Manifest.getDefaultInstance() : manifest)
+                    .thenApply(claimed -> {
+                        if (!claimed.value().getExtentsList().equals(manifest.getExtentsList())) {
+                            retention.forget();
+                        }
+                        sweep.onClaim();
+                        scrub.onClaim(claimed.value());
+                        completeAtMs = Math.max(completeAtMs, claimed.value().getCoveredAtMs());
+                        take(claimed);
+                        if (hasPending() && completeAtMs > 0) {
+                            // The records may have waited under an earlier leader.
+                            pendingSinceMs = Math.min(
+                                    pendingSinceMs, Math.max(completeAtMs, wallMs() - settings.uploadIntervalMs() / 2));
+                        }
+                        return true;
+                    });
         });
     }
 

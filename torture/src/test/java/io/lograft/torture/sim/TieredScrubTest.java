@@ -83,6 +83,25 @@ class TieredScrubTest {
     }
 
     @Test
+    void theLeaderReplacesTheCopyOfAnEarlierLeader() {
+        upload("delete");
+        String name = dataObjects().get(0).replaceFirst("data/.*", PartitionObjects.MANIFEST);
+        Versioned earlier = objects().get(name);
+        region.cluster().nodes().forEach(SimulatedNode::kill);
+        region.cluster().nodes().forEach(SimulatedNode::restart);
+        region.await("Progress", region.cluster()::isHealed);
+        region.writeBatches(60);
+        evict("0");
+        scheduler.runFor(30_000);
+
+        objects().put(name, new Versioned(earlier.content(), "rewritten"));
+        region.writeBatches(5);
+        scheduler.runFor(60_000);
+
+        assertEquals(List.of(), lost());
+    }
+
+    @Test
     void aManifestThatNoLeaderRemembersIsReportedUntilItIsBack() {
         upload("delete");
         evict("0");

@@ -44,8 +44,17 @@ record LastAdministrator(Authorizer authorizer, Peer caller, boolean needsPasswo
                         .anyMatch(user -> isAdministrator(before, user) && !isAdministrator(after, user));
     }
 
+    /** A user who administers the cluster in this state; the caller, if it does. */
+    Optional<String> remaining(SecurityImage after) {
+        return locksOutCaller(after)
+                ? after.users().keySet().stream()
+                        .filter(user -> isAdministrator(after, user))
+                        .findFirst()
+                : Optional.of(caller.principal());
+    }
+
     Optional<Error> refusal(SecurityImage after) {
-        if (!locksOutCaller(after) || after.users().keySet().stream().anyMatch(user -> isAdministrator(after, user))) {
+        if (remaining(after).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(Messages.error(

@@ -181,20 +181,17 @@ public final class SecurityCalls {
                     SecurityImage after = LastAdministrator.after(
                             image.security(),
                             operation.decide(image, message, 0).records());
-                    Handler<Q, P> next = last.removesOne(image.security(), after)
-                            ? forward(unlessChanged(image.security(), wrap), unwrap, refusal)
-                            : plain;
+                    Handler<Q, P> next = last.remaining(after)
+                            .filter(user -> last.removesOne(image.security(), after))
+                            .map(user -> Administrators.describe(image.security(), user))
+                            .map(seen -> forward(
+                                    wrap.andThen(asked -> asked.setRemainingAdministrator(seen)), unwrap, refusal))
+                            .orElse(plain);
                     last.refusal(after)
                             .ifPresentOrElse(
                                     error -> reply.reply(refusal.apply(error)),
                                     () -> request.loop().execute(() -> next.handle(message, request, reply)));
                 }));
-    }
-
-    private static <Q> BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> unlessChanged(
-            SecurityImage seen, BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap) {
-        int checksum = Administrators.checksum(seen);
-        return wrap.andThen(request -> request.setAdministratorsChecksum(checksum));
     }
 
     private void createAcls(CreateAclsRequest message, Request request, CallReply<CreateAclsResponse> reply) {

@@ -9,6 +9,8 @@ import io.lograft.broker.request.Authorizer;
 import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.SecurityImage;
+import io.lograft.metadata.op.Administrators;
+import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.metadata.v1.ScramVerifier;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
@@ -71,6 +73,18 @@ final class LastAdministratorTest {
         LastAdministrator last = new LastAdministrator(authorizer, ROOT, security);
         assertTrue(last.removesOne(security, security.apply(deletion("alice").build())));
         assertFalse(last.removesOne(security, security.apply(deletion("bob").build())));
+    }
+
+    @Test
+    void theControllerRefusesTheSecondOfTwoMutualRemovals() {
+        store(password("root"), password("alice"), password("bob"));
+        ControlRequest byRoot = ControlRequest.newBuilder()
+                .setRemainingAdministrator(Administrators.describe(security, "root"))
+                .build();
+        store(deletion("bob"));
+        assertTrue(Administrators.check(security, byRoot).done());
+        store(deletion("root"));
+        assertFalse(Administrators.check(security, byRoot).done());
     }
 
     private boolean isRefused(Peer caller, SecurityRecord.Builder change) {

@@ -346,7 +346,7 @@ final class ControlCalls {
             Operation<Q, Consumer<ControlResponse.Builder>> checked = (image, asked, nowMs) -> {
                 Outcome same = RecreatedTopics.check(image, request);
                 Outcome ready = same.done() ? StartingBrokers.check(image, request, expectedBrokers) : same;
-                Outcome current = ready.done() ? Administrators.check(image, request) : ready;
+                Outcome current = ready.done() ? Administrators.check(image.security(), request) : ready;
                 Outcome allowed = current.done() ? MirroredSettings.checkChange(image, request) : current;
                 if (!allowed.done()) {
                     return Decision.noChange(answer -> outcome(answer, allowed));

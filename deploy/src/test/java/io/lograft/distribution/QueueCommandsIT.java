@@ -156,6 +156,23 @@ final class QueueCommandsIT {
     }
 
     @Test
+    void aRedriveIsRefusedWhileAnotherHasTheOnlyPartition() throws IOException, InterruptedException {
+        run("queue config held --dead-letter-topic held-dead", 0);
+        reject(new ProducerRecord("held", bytes("v")));
+        try (Consumer other = client.consumer(ConsumerConfig.defaults()
+                .with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + "held")
+                .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false))) {
+            other.subscribe(List.of("held-dead"));
+            await().pollInSameThread().atMost(LIMIT).until(() -> {
+                other.poll(Duration.ofMillis(100));
+                return !other.assignment().isEmpty();
+            });
+            assertContains("another redrive", run("queue redrive held", 1).err());
+        }
+        assertContains("returned 1 dead letter", run("queue redrive held", 0).err());
+    }
+
+    @Test
     void aCopyReturnsWithItsKeyAndHeadersAlsoWhenTheRecordIsGone() throws IOException, InterruptedException {
         run("queue config mail --dead-letter-topic mail-dead", 0);
         reject(new ProducerRecord("mail", bytes("k"), bytes("v")).withHeader("h", bytes("1")));

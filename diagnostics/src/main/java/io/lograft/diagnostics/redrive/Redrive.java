@@ -18,13 +18,11 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueDescription;
-import io.lograft.client.RebalanceListener;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.batch.DeliveryDelay;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +54,6 @@ public final class Redrive implements AutoCloseable {
     private final Consumer committed;
     private final Producer producer;
     private final Producer compressing;
-    private boolean joined;
     private long returned;
     private long skipped;
 
@@ -178,13 +175,8 @@ public final class Redrive implements AutoCloseable {
      * get all of them gives up, and the earlier one gets them back.
      */
     private void join(String topic, List<TopicPartition> partitions) {
-        letters.subscribe(List.of(topic), new RebalanceListener() {
-            @Override
-            public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
-                joined = true;
-            }
-        });
-        for (int polls = 0; !joined; polls = waited(polls + 1, topic)) {
+        letters.subscribe(List.of(topic));
+        for (int polls = 0; letters.groupEpoch() < 0; polls = waited(polls + 1, topic)) {
             Map<TopicPartition, Long> firsts = new HashMap<>();
             letters.poll(POLL).forEach(letter -> firsts.putIfAbsent(letter.partition(), letter.offset()));
             firsts.forEach(letters::seek);
@@ -192,7 +184,8 @@ public final class Redrive implements AutoCloseable {
         if (!letters.assignment().containsAll(partitions)) {
             throw new LograftException(
                     ErrorCode.NOT_READY,
-                    "another redrive of queue " + queue + " is running, so this one has returned nothing; try again"
+                    "another redrive of queue " + queue
+                            + " is running or was just killed, so this one has returned nothing; try again"
                             + " when that has ended");
         }
     }

@@ -15,6 +15,7 @@ import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueuePartition;
@@ -134,7 +135,8 @@ public final class GroupLag {
         private void take(String group, List<GroupOffset> found, Set<TopicIdPartition> ofMembers) {
             Set<TopicIdPartition> all = new HashSet<>(ofMembers);
             found.forEach(offset -> all.add(offset.id()));
-            if (!queues.containsKey(group)) {
+            // A redrive begins at the earliest letter wherever it has no offset.
+            if (!queues.containsKey(group) && !group.startsWith(DeadLetterHeaders.REDRIVE_GROUP_PREFIX)) {
                 all.addAll(siblings(all));
             }
             lags += settings.get().ofPartitions()

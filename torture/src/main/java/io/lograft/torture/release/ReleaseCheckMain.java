@@ -57,8 +57,8 @@ public final class ReleaseCheckMain implements Callable<Integer> {
             names = "--base-port",
             paramLabel = "PORT",
             description =
-                    "The first port of the scenarios' nodes. Default: 21000. The second lane starts 1,000 higher.")
-    private int basePort = 21_000;
+                    "The first port of the scenarios' nodes. Default: 31000. The second lane starts 1,000 higher.")
+    private int basePort = 31_000; // The tests of the suites take their ports below it.
 
     @Option(
             names = {"-h", "--help"},

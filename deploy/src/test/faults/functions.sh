@@ -24,7 +24,11 @@ restart_all() { lg down; lg up; }
 background() { setsid "$@" >>"$WORK/background.log" 2>&1 & echo $! >>"$WORK/background"; }
 end_background() {
   [ -f "$WORK/background" ] || return 0
-  while read -r group; do kill -- "-$group" 2>/dev/null || true; done <"$WORK/background"
+  while read -r group; do
+    kill -- "-$group" 2>/dev/null || true
+    # It does not end by itself while it delays a call.
+    pkill -KILL --pgroup "$group" --exact strace || true
+  done <"$WORK/background"
   rm "$WORK/background"
 }
 

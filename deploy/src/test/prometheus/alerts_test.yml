@@ -97,6 +97,15 @@ tests:
   # LograftRaftFollowerBehind
   - interval: 1m
     input_series:
+      - series: 'lograft_raft_follower_silence_seconds{instance="a:9095",job="lograft",follower="2"}'
+        values: '0+60x20'
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LograftRaftFollowerBehind",alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - value: 1
+  - interval: 1m
+    input_series:
       - series: 'lograft_raft_follower_lag_entries{instance="a:9095",job="lograft",follower="2"}'
         values: '0+1000x20'
     promql_expr_test:

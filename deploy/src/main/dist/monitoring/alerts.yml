@@ -70,12 +70,12 @@ groups:
           runbook: docs/runbooks/LograftBrokerFenced.md
 
       - alert: LograftRaftFollowerBehind
-        expr: lograft_raft_follower_lag_entries > 1000
+        expr: lograft_raft_follower_lag_entries > 1000 or lograft_raft_follower_silence_seconds > 10
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "Voter {{ $labels.follower }} lacks {{ $value | humanize }} entries of the metadata"
+          summary: "Voter {{ $labels.follower }} lacks entries of the metadata, or does not respond"
           description: "Until it catches up, the quorum tolerates one voter failure fewer."
           runbook: docs/runbooks/LograftRaftFollowerBehind.md
 

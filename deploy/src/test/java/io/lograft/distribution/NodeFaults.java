@@ -114,8 +114,8 @@ final class NodeFaults {
                         "degraded",
                         UNSAFE,
                         "voter-missing",
-                        "UnderReplicated",
-                        "lg quorum transfer 1; lg topic elect-leaders; cut_off; keep_producing orders 10",
+                        "RaftFollowerBehind",
+                        "lg quorum transfer 1; lg topic elect-leaders; cut_off",
                         "reconnect"),
                 Fault.ofAlert(
                         "the controller changes repeatedly",
@@ -226,10 +226,11 @@ final class NodeFaults {
                         "broker-out-of-service",
                         "BrokerFenced",
                         """
-                        disturb_data write,writev,pwrite64,pwritev delay_enter=50s orders
-                        keep_producing orders 10
+                        placed stuck 3,1,2
+                        disturb write,writev,pwrite64,pwritev delay_enter=50s "$NODE"/data/data/stuck-0*/*.log
+                        keep_producing stuck 10
                         """,
-                        "stop; lg up"));
+                        "stop; lg up; lg topic delete stuck"));
     }
 
     private static List<Fault> processes() {

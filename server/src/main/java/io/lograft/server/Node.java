@@ -251,7 +251,7 @@ final class Node {
         NodeDataPlane dataPlane = broker.open(logs, store.disks(), live);
         NodeFigures figures = new NodeFigures(parts.metrics());
         figures.bind(broker, dataPlane.metrics());
-        new ReplicaMetrics(dataPlane, httpLoop(), topicSettings()).bindTo(parts.metrics());
+        new ReplicaMetrics(dataPlane, httpLoop(), topicSettings(), broker.session()::live).bindTo(parts.metrics());
         figures.bind(dataPlane.groups());
         figures.bind(dataPlane.transactions());
         figures.bind(store);

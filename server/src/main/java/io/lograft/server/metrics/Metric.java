@@ -347,6 +347,12 @@ public enum Metric {
             "lograft_raft_follower_lag_entries",
             "Follower lag in entries; reported by the quorum leader.",
             "follower"),
+    RAFT_FOLLOWER_SILENCE(
+            MetricSection.RAFT,
+            GAUGE,
+            "lograft_raft_follower_silence_seconds",
+            "Time since a follower last responded; reported by the quorum leader.",
+            "follower"),
     RAFT_APPEND(
             MetricSection.RAFT,
             SUMMARY,

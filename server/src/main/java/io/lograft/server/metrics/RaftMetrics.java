@@ -38,6 +38,7 @@ public final class RaftMetrics {
         ofLog(metrics, Metric.RAFT_APPLIED_INDEX, started -> started.indexes().applied());
         ofLog(metrics, Metric.RAFT_SNAPSHOT_INDEX, started -> started.indexes().snapshot());
         metrics.bindAll(Metric.RAFT_FOLLOWER_LAG, this::readFollowerLags);
+        metrics.bindAll(Metric.RAFT_FOLLOWER_SILENCE, this::readSilences);
         metrics.bindAll(Metric.RAFT_APPEND, this::readAppendLatencies);
         metrics.bindAll(Metric.RAFT_SYNC, into -> readTimer(into, "log_worker", "syncTime"));
         metrics.bindAll(Metric.RAFT_SNAPSHOTS, into -> readTimer(into, "state_machine", "takeSnapshot"));
@@ -60,6 +61,16 @@ public final class RaftMetrics {
             if (follower.matches()) {
                 into.value(Math.max(0, indexes.last() - meter.value()), follower.group(1));
             }
+        }
+    }
+
+    private void readSilences(Readings into) {
+        RatisMetadataLog started = log.get();
+        if (started != null) {
+            // The leader itself has 0, and so has every voter where another one leads.
+            started.status().voters().stream()
+                    .filter(voter -> voter.silentMs() > 0)
+                    .forEach(voter -> into.value((double) voter.silentMs() / 1_000, Integer.toString(voter.nodeId())));
         }
     }
 

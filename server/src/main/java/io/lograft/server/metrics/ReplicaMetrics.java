@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
@@ -19,13 +20,15 @@ public final class ReplicaMetrics {
 
     private final DataPlane dataPlane;
     private final EventLoop http;
+    private final BooleanSupplier hasController;
     private final TopicSettings settings;
     private List<ReplicaFigures> replicas = List.of();
     private Map<String, TopicFigures> topics = Map.of();
     private int leftOut;
 
     /** @param http the loop on which pages are made */
-    public ReplicaMetrics(DataPlane dataPlane, EventLoop http, TopicSettings settings) {
+    public ReplicaMetrics(DataPlane dataPlane, EventLoop http, TopicSettings settings, BooleanSupplier hasController) {
+        this.hasController = hasController;
         this.dataPlane = dataPlane;
         this.http = http;
         this.settings = settings;
@@ -78,7 +81,7 @@ public final class ReplicaMetrics {
         metrics.bindAll(
                 metric,
                 into -> topics.forEach((name, topic) -> {
-                    if (topic.leaders > 0) {
+                    if (topic.leaders > 0 && hasController.getAsBoolean()) {
                         into.value(figure.applyAsDouble(topic), name);
                     }
                 }));

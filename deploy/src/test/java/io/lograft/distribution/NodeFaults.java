@@ -227,7 +227,7 @@ final class NodeFaults {
                         "BrokerFenced",
                         """
                         placed stuck 3,1,2
-                        disturb write,writev,pwrite64,pwritev delay_enter=50s "$NODE"/data/data/stuck-0*/*.log
+                        disturb_data write,writev,pwrite64,pwritev delay_enter=50s stuck
                         keep_producing stuck 10
                         """,
                         "stop; lg up; lg topic delete stuck"));

@@ -26,14 +26,20 @@ record JoinScenarios(SqlCluster cluster) {
     private static final String CURRENT = "SET 'sql.join.rows' = 'current';";
     private static final String CATALOG = "_lograft-sql-default";
     private static final String JOIN = "SELECT s.id, t, door FROM swipes s JOIN %s b ON s.id = b.id";
+    private static final String FIRST_DOORS = "SELECT id, CAST(t / 1000 AS INT) FROM swipes WHERE id = '1'";
     private static final String UNTIMED = "SELECT DISTINCT id, door FROM badges";
     private static final String[] AS_OF = {
         "{'id':'1','t':2000,'door':5}", "{'id':'2','t':2000,'door':5}", "{'id':'2','t':4000,'door':6}"
     };
 
+    private static final String[] WITH_CURRENT_ROWS = {
+        "{'id':'2','t':2000,'door':6}", "{'id':'2','t':4000,'door':6}", "{'id':'3','t':4000,'door':7}"
+    };
+    private static final String[] WITH_FIRST_DOORS = {"{'id':'1','t':2000,'door':2}", "{'id':'1','t':4000,'door':4}"};
+
     Stream<DynamicTest> all() {
         return Stream.of(
-                scenario("INSERT INTO a table keeps the times of rows and deletions", this::timedInserts),
+                scenario("INSERT INTO a table keeps the times of a stream's records", this::timedInserts),
                 scenario("a join waits for the queries that fill its table", this::chains),
                 scenario("a join waits for a query that reads an undeclared topic", this::undeclaredSources),
                 scenario("an update of a total hides it from no later record", this::totals),
@@ -67,7 +73,7 @@ record JoinScenarios(SqlCluster cluster) {
 
     /** The first query commits late, so both joins would find the table empty. */
     private void chains() throws Exception {
-        cluster.rows(EARLIEST + """
+        cluster.rows(EARLIEST + CURRENT + """
                 SET 'execution.checkpointing.interval' = '15 s';
                 CREATE TABLE first_copies AS SELECT * FROM badges;
                 SET 'execution.checkpointing.interval' = '1 s';
@@ -75,8 +81,8 @@ record JoinScenarios(SqlCluster cluster) {
                 CREATE STREAM chained AS
                 """ + JOIN.formatted("second_copies"));
 
-        assertEquals(List.of(AS_OF), cluster.texts(JOIN.formatted("second_copies")));
-        cluster.awaitTexts("SELECT id, t, door FROM chained", AS_OF);
+        assertEquals(List.of(WITH_CURRENT_ROWS), cluster.texts(CURRENT + JOIN.formatted("second_copies")));
+        cluster.awaitTexts("SELECT id, t, door FROM chained", WITH_CURRENT_ROWS);
         cluster.rows("DROP STREAM chained DELETE TOPIC; DROP TABLE second_copies DELETE TOPIC");
         cluster.rows("DROP TABLE first_copies DELETE TOPIC");
     }
@@ -95,24 +101,14 @@ record JoinScenarios(SqlCluster cluster) {
 
         assertEquals(
                 List.of("{'id':'1','t':2000,'door':5}", "{'id':'1','t':4000,'door':5}"),
-                cluster.texts(JOIN.formatted("uses")));
+                cluster.texts(CURRENT + JOIN.formatted("uses")));
         cluster.rows("DROP TABLE uses DELETE TOPIC");
     }
 
     private void timedInserts() throws Exception {
-        fill("badge_copies", "SELECT * FROM badges");
-        cluster.awaitTexts(JOIN.formatted("badge_copies"), AS_OF);
-        drop("badge_copies");
-
-        fill("last_swipes", "SELECT id, CAST(t / 1000 AS INT) FROM swipes WHERE id = '1'");
-        cluster.awaitTexts(
-                JOIN.formatted("last_swipes"), "{'id':'1','t':2000,'door':2}", "{'id':'1','t':4000,'door':4}");
+        fill("last_swipes", FIRST_DOORS);
+        assertEquals(List.of(WITH_FIRST_DOORS), cluster.texts(JOIN.formatted("last_swipes")));
         drop("last_swipes");
-
-        fill("swipe_counts", "SELECT id, CAST(COUNT(*) AS SMALLINT) FROM swipes WHERE id = '1' GROUP BY id");
-        cluster.awaitTexts(
-                JOIN.formatted("swipe_counts"), "{'id':'1','t':2000,'door':1}", "{'id':'1','t':4000,'door':2}");
-        drop("swipe_counts");
     }
 
     /** Flink cannot derive the key of a total, and retracts it before each update. */
@@ -120,13 +116,16 @@ record JoinScenarios(SqlCluster cluster) {
         cluster.rows(EARLIEST + "CREATE TABLE swipe_total AS SELECT COUNT(*) AS n FROM swipes WHERE id = '1'");
         cluster.awaitTexts("SELECT n FROM swipe_total", "{'n':2}");
         cluster.rows("CREATE STREAM audits (k INT) WITH (partitions=1); INSERT INTO audits VALUES (1)");
-        assertEquals(List.of("{'n':2}"), cluster.texts("SELECT n FROM audits JOIN swipe_total s ON k = s.ROWKEY"));
+        assertEquals(
+                List.of("{'n':2}"), cluster.texts(CURRENT + "SELECT n FROM audits JOIN swipe_total s ON k = s.ROWKEY"));
         cluster.rows("DROP TABLE swipe_total DELETE TOPIC");
     }
 
     private void untimedInserts() throws Exception {
         for (String query : List.of(
                 UNTIMED,
+                "SELECT * FROM badges",
+                "SELECT id, CAST(COUNT(*) AS SMALLINT) FROM swipes GROUP BY id",
                 "(door, id) SELECT door, id FROM badges",
                 "SELECT CAST(door AS STRING), door FROM badges",
                 "SELECT id, door FROM badges JOIN (SELECT DISTINCT id FROM swipes) USING (id)")) {
@@ -144,7 +143,11 @@ record JoinScenarios(SqlCluster cluster) {
     private void insertAfterJoin() throws Exception {
         declare("passes", "passes");
         String insert = "INSERT INTO passes " + UNTIMED;
-        cluster.rows("CREATE TABLE pass_copies AS SELECT * FROM passes");
+        cluster.rows("""
+        CREATE STREAM pass_changes (id STRING KEY, door INT) WITH (kafka_topic='passes');
+        CREATE STREAM pass_forwards AS SELECT * FROM pass_changes;
+        """);
+        declare("pass_copies", "pass_forwards");
         for (String table : List.of("passes", "pass_copies")) {
             cluster.rows("CREATE STREAM admitted AS " + JOIN.formatted(table));
             assertRefused("CSAS_ADMITTED", insert, "CREATE TABLE others WITH (kafka_topic='passes') AS " + UNTIMED);
@@ -168,14 +171,16 @@ record JoinScenarios(SqlCluster cluster) {
         cluster.rows(CURRENT + "CREATE STREAM admitted AS " + JOIN.formatted("passes"));
         eventually().untilAsserted(() -> assertEquals("no error", cluster.error(insert)));
         assertUntimed("pass_copies");
-        cluster.rows("DROP STREAM admitted DELETE TOPIC; DROP TABLE pass_copies DELETE TOPIC");
+        cluster.rows("DROP STREAM admitted DELETE TOPIC; DROP TABLE pass_copies");
+        cluster.rows("DROP STREAM pass_forwards DELETE TOPIC; DROP STREAM pass_changes");
         drop("passes");
     }
 
     private void declaredTables() throws Exception {
-        cluster.rows("CREATE TABLE derived AS SELECT * FROM badges");
+        fill("derived", FIRST_DOORS);
         declare("overlay", "derived");
-        cluster.awaitTexts(JOIN.formatted("overlay"), AS_OF);
+        cluster.awaitTexts(JOIN.formatted("overlay"), WITH_FIRST_DOORS);
+        cluster.terminateQueryOf("derived");
         cluster.rows("DROP TABLE derived; CREATE VIEW overlay_swipes AS " + JOIN.formatted("overlay"));
 
         cluster.rows("CREATE TABLE derived AS " + UNTIMED);
@@ -206,6 +211,8 @@ record JoinScenarios(SqlCluster cluster) {
         String intersect = "SELECT id FROM swipes INTERSECT SELECT id FROM badges";
         assertRefused(
                 "rows of badges that are later",
+                "SELECT t FROM swipes s JOIN badges b ON s.id = b.ROWKEY",
+                "SELECT t FROM swipes WHERE id IN (SELECT ROWKEY FROM badges)",
                 intersect,
                 intersect + " EMIT CHANGES LIMIT 1",
                 "SELECT id FROM badges INTERSECT ALL SELECT id FROM swipes",
@@ -251,22 +258,20 @@ record JoinScenarios(SqlCluster cluster) {
         """;
         assertEquals(List.of("{'t':2000,'seen':2000}", "{'t':2000,'seen':2000}"), cluster.texts(versions));
         assertRefused("needs a grace period", EARLIEST + versions + "EMIT CHANGES LIMIT 1");
-        assertEquals(
-                List.of("{'id':'2','t':2000,'door':6}", "{'id':'2','t':4000,'door':6}", "{'id':'3','t':4000,'door':7}"),
-                cluster.texts(CURRENT + processed));
+        assertEquals(List.of(WITH_CURRENT_ROWS), cluster.texts(CURRENT + processed));
     }
 
     /** Restarts the server with a catalog as release 0.2.0 left it: it has no entries for topics, and its queries are not exact. */
     void assertEarlierTablesAreRefused() throws Exception {
         load();
         declare("old_filled", "old_filled");
+        fill("new_ended", FIRST_DOORS);
         cluster.rows("""
         INSERT INTO old_filled SELECT * FROM badges;
         CREATE TABLE old_running AS SELECT * FROM badges;
         CREATE TABLE old_ended AS SELECT * FROM badges;
-        CREATE TABLE new_ended AS SELECT * FROM badges;
         """);
-        cluster.awaitTexts(JOIN.formatted("new_ended"), AS_OF);
+        cluster.awaitTexts(JOIN.formatted("new_ended"), WITH_FIRST_DOORS);
         cluster.terminateQueryOf("old_ended");
         cluster.terminateQueryOf("new_ended");
         cluster.server.stop();
@@ -286,7 +291,7 @@ record JoinScenarios(SqlCluster cluster) {
         for (String table : List.of("old_filled", "old_ended", "old_declared")) {
             assertUntimed(table);
         }
-        assertEquals(List.of(AS_OF), cluster.texts(JOIN.formatted("new_ended")));
+        assertEquals(List.of(WITH_FIRST_DOORS), cluster.texts(JOIN.formatted("new_ended")));
     }
 
     private void declare(String table, String topic) throws Exception {

@@ -268,9 +268,7 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
     private void derivedDeletions() throws Exception {
         cluster.rows("""
         CREATE TABLE MEMBERS (ID STRING PRIMARY KEY, RANKING INT) WITH (partitions=1);
-        CREATE STREAM ENTRIES (ID STRING, T BIGINT) WITH (partitions=1, timestamp='T');
         INSERT INTO MEMBERS (ROWTIME, ID, RANKING) VALUES (1000, '1', 5), (1000, '2', 5), (3000, '2', 0);
-        INSERT INTO ENTRIES VALUES ('1', 2000), ('1', 4000), ('2', 2000), ('2', 4000);
         """);
         try (var producer = producer(Map.of())) {
             producer.send(new ProducerRecord<String, String>("MEMBERS", 0, 3000L, "1", null))
@@ -282,8 +280,11 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
             cluster.rows("CREATE TABLE EARLY AS SELECT * FROM RANKED WHERE ROWTIME <> 3000");
             cluster.awaitTexts("SELECT ID FROM EARLY WHERE ID = '3'", "{'ID':'3'}");
             assertEquals(
-                    List.of("{'ID':'1','T':2000}", "{'ID':'2','T':2000}"),
-                    cluster.texts("SELECT E.ID AS ID, T FROM ENTRIES E JOIN EARLY R ON E.ID = R.ID"),
+                    List.of(3000L, 3000L),
+                    Topics.read(cluster.local.bootstrapServer(), "EARLY").stream()
+                            .filter(record -> record.value() == null)
+                            .map(record -> record.timestamp())
+                            .toList(),
                     setting);
             cluster.rows("DROP TABLE EARLY DELETE TOPIC; DROP TABLE RANKED DELETE TOPIC");
         }
@@ -308,6 +309,8 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
         String join = "SELECT n FROM bookings b JOIN %1$s ON b.id = %1$s.id";
         String counts = "SELECT id, COUNT(*) AS n FROM bookings GROUP BY id";
         for (String definition : List.of(
+                "AS " + counts,
+                "AS SELECT id, room AS n FROM desks WHERE room > 0",
                 "AS " + counts + " HAVING COUNT(*) < 2",
                 "WITH (retention_ms=86400000) AS " + counts,
                 "AS SELECT id, COUNT(*) AS n FROM (SELECT * FROM bookings) GROUP BY id",
@@ -320,18 +323,8 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
         }
 
         cluster.rows("CREATE TABLE booked AS " + counts + "; CREATE TABLE rebooked AS SELECT * FROM booked");
-        String limited = "CREATE OR REPLACE TABLE booked AS " + counts + " HAVING id < 2";
-        cluster.rows("CREATE STREAM confirmed AS " + join.formatted("rebooked"));
-        String error = cluster.error(limited);
-        assertTrue(error.contains("CSAS_CONFIRMED"), error);
-        cluster.rows("DROP STREAM confirmed DELETE TOPIC;" + limited);
-        error = cluster.error(join.formatted("rebooked"));
-        assertTrue(error.contains("rebooked does not record when"), error);
-        cluster.rows("DROP TABLE rebooked DELETE TOPIC; DROP TABLE booked DELETE TOPIC");
-
-        cluster.rows(limited + "; CREATE TABLE rebooked AS SELECT * FROM booked");
         cluster.terminateQueryOf("rebooked");
-        error = cluster.error(join.formatted("rebooked"));
+        String error = cluster.error(join.formatted("rebooked"));
         assertTrue(error.contains("rebooked does not record when"), error);
         assertEquals(List.of(), cluster.texts("SET 'sql.join.rows' = 'current';" + join.formatted("rebooked")));
         cluster.rows("DROP TABLE rebooked DELETE TOPIC; DROP TABLE booked DELETE TOPIC");

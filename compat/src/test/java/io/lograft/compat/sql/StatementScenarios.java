@@ -202,11 +202,10 @@ record StatementScenarios(SqlCluster cluster) {
         assertTrue(zoned.contains("only Flink SQL follows it"), zoned);
         cluster.rows(
                 "SET 'auto.offset.reset' = 'earliest'; CREATE TABLE seen AS SELECT id, COUNT(*) AS n FROM visits GROUP BY id");
+        String totals = "SELECT v.t, n FROM visits v JOIN seen ON v.id = seen.id WHERE v.id = 1";
+        assertContains("seen does not record when", cluster.error(totals));
         cluster.awaitTexts(
-                "SELECT v.t, n FROM visits v JOIN seen ON v.id = seen.id WHERE v.id = 1",
-                "{'t':2000,'n':2}",
-                "{'t':4000,'n':3}",
-                "{'t':500,'n':1}");
+                "SET 'sql.join.rows' = 'current';" + totals, "{'t':2000,'n':3}", "{'t':4000,'n':3}", "{'t':500,'n':3}");
         cluster.terminateQueryOf("seen");
         assertContains("tiers is used by CSAS_TIERED_", cluster.error("DROP TABLE tiers"));
         cluster.terminateQueryOf("tiered");

@@ -18,8 +18,8 @@ import org.apache.flink.configuration.Configuration;
 import org.apache.kafka.clients.admin.TopicDescription;
 
 /**
- * Knows the topics that are <em>untimed</em>: a persistent query has written records to them that may lack the time of their cause, so a
- * table's row as of a time is unknown. That outlasts the query and every declaration, and ends only with the topic. No topic is both
+ * Knows the topics that are <em>untimed</em>: a persistent query has written records to them that may lack the time of their cause, or that
+ * it has computed from input that was out of order, so a table's row as of a time is unknown. That outlasts the query and every declaration, and ends only with the topic. No topic is both
  * untimed and joined as of a time, whichever statement comes first. Thread-safe; hold the metastore's lock to note or forget a writer.
  */
 public final class TopicTimes {
@@ -42,9 +42,9 @@ public final class TopicTimes {
         if (isUntimed(topics.existing(table.topic()))) {
             throw new SqlError(
                     "the table " + table.name()
-                            + " does not record when each of its rows changed or was deleted, because a query has written to the topic "
-                            + table.topic() + " without those times, so this join could match a row of another time;"
-                            + " join the tables that it is made from, or for its current rows, first SET 'sql.join.rows' = 'current'");
+                            + " does not record when each of its rows changed or was deleted, because a query has computed the records of the topic "
+                            + table.topic() + ", so this join could match a row of another time;"
+                            + " join the tables or streams that it is made from, or for its current rows, first SET 'sql.join.rows' = 'current'");
         }
     }
 

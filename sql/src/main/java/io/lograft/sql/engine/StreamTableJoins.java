@@ -84,7 +84,8 @@ record StreamTableJoins(boolean currentRows, Consumer<Relation> asOf) {
 
     private void check(RelNode records, RelNode rows, ImmutableBitSet compared) {
         origins(rows, compared, false)
-                .filter(origin -> origin.table.keys().stream().map(Column::name).allMatch(origin.columns::contains))
+                .filter(origin -> origin.columns.contains(Pseudocolumn.ROWKEY.name())
+                        || origin.table.keys().stream().map(Column::name).allMatch(origin.columns::contains))
                 .forEach(origin -> refuseLaterRows(records, origin.table));
     }
 
@@ -94,7 +95,7 @@ record StreamTableJoins(boolean currentRows, Consumer<Relation> asOf) {
                     "this query would match records with rows of " + table.name()
                             + " that are later than they are; for the row as of each record's time, write FROM stream JOIN "
                             + table.name()
-                            + " ON ... without FOR SYSTEM_TIME or a view or subquery on either side, or for the current rows, first SET 'sql.join.rows' = 'current'");
+                            + " ON ..., with the stream first, = on the table's plain key column, and no view, subquery or FOR SYSTEM_TIME; or for the current rows, first SET 'sql.join.rows' = 'current'");
         }
     }
 

@@ -88,15 +88,11 @@ final class TableWriters {
         for (StoredQuery query : metastore.queries.all()) {
             String topic = Input.named(metastore, query.sink()).topic();
             boolean writes = relations.stream().map(Input::topic).anyMatch(topic::equals);
-            if (writes && runs(query) && seen.add(query.id())) {
+            if (writes && query.active() && seen.add(query.id())) {
                 collect(sources(metastore, query), seen, found);
                 found.add(query);
             }
         }
-    }
-
-    private static boolean runs(StoredQuery query) {
-        return query.active() && !query.paused();
     }
 
     /** Says which query has not caught up yet; empty once all have. */
@@ -105,14 +101,14 @@ final class TableWriters {
             long left = metastore
                             .queries
                             .find(writer.id())
-                            .filter(TableWriters::runs)
+                            .filter(StoredQuery::active)
                             .isPresent()
                     ? left(writer)
                     : 0;
             if (left > 0) {
                 return Optional.of(
                         "the query " + writer.id() + ", on which the joined table depends, has " + left
-                                + " offsets left to process; if that does not change, see its EXPLAIN, or PAUSE it to join the table as it is");
+                                + " offsets left to process; if it is paused or has failed, RESUME or repair it, or TERMINATE it to join the table as it is");
             }
             pending.remove();
             targets.clear();

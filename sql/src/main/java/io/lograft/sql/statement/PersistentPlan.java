@@ -138,7 +138,7 @@ final class PersistentPlan {
     private boolean timesRecords(Relation sink) {
         Translation.Result records = translation.result();
         return sink.table()
-                ? !records.untimed() && !(records.timesDeletions() && sink.time() != null)
+                ? !records.computed() && !records.untimed()
                 : records.trailing().contains(Trailing.TIME) || sink.time() != null;
     }
 

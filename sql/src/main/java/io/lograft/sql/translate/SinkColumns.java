@@ -81,6 +81,7 @@ final class SinkColumns {
                 windowMs,
                 !select.partitions.isEmpty(),
                 Optional.ofNullable(scope.window).flatMap(Window::retention),
+                table && (aggregates || scope.sources.stream().limit(1).noneMatch(Source::isStream)),
                 table && !(expressions.context.exact && timesEveryChange()),
                 table && timesDeletions());
     }

@@ -101,7 +101,7 @@ tests:
         values: '0+60x20'
     promql_expr_test:
       - expr: count(ALERTS{alertname="LograftRaftFollowerBehind",alertstate="firing"})
-        eval_time: 7m
+        eval_time: 9m
         exp_samples:
           - value: 1
   - interval: 1m

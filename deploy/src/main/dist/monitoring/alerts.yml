@@ -70,7 +70,7 @@ groups:
           runbook: docs/runbooks/LograftBrokerFenced.md
 
       - alert: LograftRaftFollowerBehind
-        expr: lograft_raft_follower_lag_entries > 1000 or lograft_raft_follower_silence_seconds > 10
+        expr: lograft_raft_follower_lag_entries > 1000 or lograft_raft_follower_silence_seconds > 120
         for: 5m
         labels:
           severity: warning

@@ -37,7 +37,7 @@ final class NodeFaults {
                         "critical",
                         UNSAFE,
                         "no-controller",
-                        "NoController",
+                        "NoController BrokerFenced",
                         "signal KILL 2; stop",
                         "lg up"),
                 new Fault(
@@ -224,7 +224,7 @@ final class NodeFaults {
                         "degraded",
                         UNSAFE,
                         "broker-out-of-service",
-                        "BrokerFenced",
+                        "UnderReplicated",
                         """
                         placed stuck 3,1,2
                         disturb_data write,writev,pwrite64,pwritev delay_enter=50s stuck

@@ -22,6 +22,13 @@ public interface EventLoop extends Executor {
     /** The time as this loop sees it. */
     Clock clock();
 
+    /**
+     * Reports a defect that the node survives. That is allowed only where a pure function has failed on one request, or on what another system sent,
+     * and has changed nothing: otherwise a single input could stop every node in turn. The caller logs it and refuses that input. A simulation
+     * fails. From any thread.
+     */
+    default void onContainedDefect(Throwable defect) {}
+
     /** Runs the task at once if the caller is on this loop, later otherwise. */
     default void run(Runnable task) {
         if (inLoop()) {

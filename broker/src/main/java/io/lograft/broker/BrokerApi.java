@@ -13,10 +13,12 @@ import io.lograft.broker.admin.AdminCalls;
 import io.lograft.broker.admin.BrokerCalls;
 import io.lograft.broker.admin.PlanCalls;
 import io.lograft.broker.admin.SecurityCalls;
+import io.lograft.broker.coordinator.Coordinators;
 import io.lograft.broker.group.GroupApi;
 import io.lograft.broker.link.Links;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.metadata.TopicCreation;
@@ -62,6 +64,7 @@ public final class BrokerApi {
     private final Tiers tiers;
     private final Queues queues;
     private final Barrier barrier;
+    private final Coordinators coordinators;
     private final TopicCreation topicCreation;
     private final AccessChanges accessChanges;
     private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
@@ -97,9 +100,10 @@ public final class BrokerApi {
             accessChanges.watch(intake, groups::onAccessChange);
         }
         InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
-        InternalTopicCreation internalTopics =
-                new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());
-        this.transactions = new TransactionApi(dataPlane, view, cluster.net(), internalTopics, producerIds);
+        ControllerChanges changes = new ControllerChanges(cluster.controller(), barrier);
+        InternalTopicCreation internalTopics = new InternalTopicCreation(changes, cluster.expectedBrokers());
+        this.coordinators = new Coordinators(dataPlane, view, cluster.net(), internalTopics);
+        this.transactions = new TransactionApi(dataPlane, view, coordinators, internalTopics, producerIds);
         SchemaCalls schemas = new SchemaCalls(cluster.controller(), view, barrier, planner, schemaResources);
         this.partitions =
                 new PartitionApi(chain, dataPlane, view, barrier, transactions.traffic(), schemas.validation());
@@ -112,7 +116,7 @@ public final class BrokerApi {
                 new PlanCalls(barrier, view, cluster.disks(), planner),
                 cluster.voters(),
                 () -> dataPlane.groups().kafkaTimeouts());
-        this.queues = new Queues(chain, dataPlane, view, transactions.traffic(), cluster.asNode());
+        this.queues = new Queues(chain, dataPlane, view, coordinators, cluster.asNode());
         this.links = new Links(view, cluster.net(), internalTopics, dataPlane.groups(), chain.memory());
         this.tiers = new Tiers(view, cluster.controller(), barrier, dataPlane.groups(), links);
         Stream.of(
@@ -138,14 +142,13 @@ public final class BrokerApi {
     /** Runs a call with one response. On {@code loop}; the reply comes on any thread. */
     public <Q extends Message, P extends Message> void call(
             Caller caller, CallType<Q, P> type, Q message, EventLoop loop, CallReply<P> reply) {
-        @SuppressWarnings("unchecked") // A row is stored under its own type.
-        Call<Q, P> call = (Call<Q, P>) Objects.requireNonNull(calls.get(type), type.name());
+        Call<Q, P> call = Objects.requireNonNull(calls.get(type), type.name()).as(type);
         chain.run(call, caller, message, loop, reply);
     }
 
     /** Registers with the node port what other brokers call. They have run the chain themselves. */
     public void servePeers(NetServer nodePort) {
-        transactions.traffic().servePeers(nodePort);
+        coordinators.servePeers(nodePort);
     }
 
     public PartitionApi partitions() {

@@ -1,6 +1,7 @@
 package io.lograft.client;
 
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.Closed;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
@@ -8,7 +9,6 @@ import io.lograft.base.LinkHandler;
 import io.lograft.base.Net;
 import io.lograft.base.Rng;
 import io.lograft.base.TopicId;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.MetadataWatch;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Partition;

@@ -1,10 +1,10 @@
 package io.lograft.client;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Quantity;
 import io.lograft.base.text.Values;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ConsumerSettings;
 import io.lograft.client.core.GroupSettings;
 import io.lograft.proto.batch.RecordDecompressor;

@@ -1,6 +1,7 @@
 package io.lograft.client;
 
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -11,7 +12,6 @@ import io.lograft.base.real.SystemClock;
 import io.lograft.base.real.SystemRng;
 import io.lograft.base.real.ThreadWorkerPool;
 import io.lograft.client.core.AdminCalls;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.GroupCalls;

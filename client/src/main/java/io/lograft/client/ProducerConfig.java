@@ -1,8 +1,8 @@
 package io.lograft.client;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ProducerSettings;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.Compression;

@@ -1,10 +1,10 @@
 package io.lograft.gateway;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Net;
 import io.lograft.base.Rng;
 import io.lograft.base.WorkerPool;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.ConsumerSettings;

@@ -335,6 +335,7 @@ final class KafkaConnection implements KafkaSession {
             return;
         }
         LOG.debug("{} failed.", exchange.api, failure);
+        loop.onContainedDefect(failure);
         close(
                 ErrorCode.UNKNOWN,
                 exchange.api + " version " + exchange.request.version() + " failed (" + failure

@@ -69,6 +69,13 @@ public final class SimLoop implements EventLoop {
     }
 
     @Override
+    public void onContainedDefect(Throwable defect) {
+        execute(() -> {
+            throw new IllegalStateException("a defect was contained: " + defect, defect);
+        });
+    }
+
+    @Override
     public boolean inLoop() {
         return scheduler.currentLoop() == this;
     }

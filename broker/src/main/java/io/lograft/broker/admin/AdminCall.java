@@ -1,14 +1,11 @@
 package io.lograft.broker.admin;
 
 import io.lograft.base.CallReply;
-import io.lograft.base.ErrorCode;
-import io.lograft.base.EventLoop;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.request.Handler;
-import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
-import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.v1.Error;
@@ -33,19 +30,12 @@ record AdminCall<Q, P>(
 
     @Override
     public void handle(Q message, Request request, CallReply<P> reply) {
-        EventLoop loop = request.loop();
-        controller.ask(
-                wrap.apply(ControlRequest.newBuilder(), message).build(), TIMEOUT_MS, loop, new ControlHandler() {
-                    @Override
-                    public void onReply(ControlResponse answer) {
-                        P response = answer.hasError() ? refusal.apply(answer.getError()) : unwrap.apply(answer);
-                        barrier.await(answer.getMetadataVersion(), loop, () -> reply.reply(response));
-                    }
-
-                    @Override
-                    public void onFailure(ErrorCode code, String text) {
-                        reply.reply(refusal.apply(Messages.error(code, text)));
-                    }
-                });
+        new ControllerChanges(controller, barrier)
+                .ask(
+                        wrap.apply(ControlRequest.newBuilder(), message),
+                        TIMEOUT_MS,
+                        request.loop(),
+                        answer -> reply.reply(
+                                answer.hasError() ? refusal.apply(answer.getError()) : unwrap.apply(answer)));
     }
 }

@@ -1,8 +1,8 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
 import io.lograft.metadata.op.MirroredAcls;
@@ -76,22 +76,24 @@ final class Coordinator {
                 found.add(problem);
             }
         };
-        var unused = Steps.reporting(report, () -> isActive() ? follow(report) : Steps.done())
-                .thenRun(() -> {
-                    logNew(found, problems);
-                    problems = List.copyOf(found);
-                    if (!closed) {
-                        cluster.loop().schedule(INTERVAL_MS, this::round);
-                    }
-                });
+        LoopFutures.detach(
+                cluster.loop(),
+                LoopFutures.reporting(report, () -> isActive() ? follow(report) : LoopFutures.done())
+                        .thenRun(() -> {
+                            logNew(found, problems);
+                            problems = List.copyOf(found);
+                            if (!closed) {
+                                cluster.loop().schedule(INTERVAL_MS, this::round);
+                            }
+                        }));
     }
 
     private CompletableFuture<Void> follow(Consumer<String> report) {
         Source source = link.source();
         return followTopics(cluster, link, report)
-                .thenCompose(nothing ->
-                        Steps.reporting(problem -> report.accept("ACLs: " + problem), () -> followAcls(cluster, link)))
-                .thenCompose(nothing -> Steps.reporting(
+                .thenCompose(nothing -> LoopFutures.reporting(
+                        problem -> report.accept("ACLs: " + problem), () -> followAcls(cluster, link)))
+                .thenCompose(nothing -> LoopFutures.reporting(
                         problem -> report.accept("group offsets: " + problem), () -> followOffsets(source, report)));
     }
 
@@ -130,7 +132,7 @@ final class Coordinator {
         GroupOffsets offsets = new GroupOffsets(cluster, source);
         Set<String> topics = mirrored(cluster, link);
         if (topics.isEmpty()) {
-            return Steps.done();
+            return LoopFutures.done();
         }
         Map<Source.Group, Map<TopicPartition, Source.Committed>> present = new HashMap<>();
         return Progress.gather(cluster, link.name())
@@ -152,7 +154,7 @@ final class Coordinator {
 
     static CompletableFuture<Void> followAcls(LocalCluster cluster, LinkFetcher link) {
         return !link.stored().getLink().getAcls()
-                ? Steps.done()
+                ? LoopFutures.done()
                 : link.source().acls().thenCompose(acls -> {
                     MirroredAcls.revoked(link.stored(), acls)
                             .forEach(acl -> LOG.warn(
@@ -179,22 +181,24 @@ final class Coordinator {
     private void schemaRound() {
         List<String> found = new ArrayList<>();
         boolean due = isActive() && !mirrored(cluster, link).isEmpty();
-        var unused = Steps.reporting(
-                        problem -> found.add("schemas: " + problem),
-                        () -> due ? followSchemas(cluster, link, schemas) : Steps.done())
-                .thenRun(() -> {
-                    logNew(found, schemaProblems);
-                    schemaProblems = found;
-                    if (!closed && link.stored().getLink().getSchemas()) {
-                        cluster.loop().schedule(due ? SCHEMA_INTERVAL_MS : INTERVAL_MS, this::schemaRound);
-                    }
-                });
+        LoopFutures.detach(
+                cluster.loop(),
+                LoopFutures.reporting(
+                                problem -> found.add("schemas: " + problem),
+                                () -> due ? followSchemas(cluster, link, schemas) : LoopFutures.done())
+                        .thenRun(() -> {
+                            logNew(found, schemaProblems);
+                            schemaProblems = found;
+                            if (!closed && link.stored().getLink().getSchemas()) {
+                                cluster.loop().schedule(due ? SCHEMA_INTERVAL_MS : INTERVAL_MS, this::schemaRound);
+                            }
+                        }));
     }
 
     static CompletableFuture<?> followSchemas(LocalCluster cluster, LinkFetcher link, SchemaCopy.Rounds copy) {
         return link.stored().getLink().getSchemas()
                 ? cluster.onLoop(copy.next(
                         LinkChanges.properties(link.stored()), new LinkedSubjects(cluster.image(), link.name())))
-                : Steps.done();
+                : LoopFutures.done();
     }
 }

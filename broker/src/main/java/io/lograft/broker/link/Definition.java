@@ -49,7 +49,7 @@ final class Definition {
         }
         Map<String, String> client = new TreeMap<>(properties);
         client.keySet().removeAll(Set.of(SchemaCopy.URL, SchemaCopy.LOGIN, SchemaCopy.TRUSTED));
-        return cluster.node().sources().open(bootstrap, client);
+        return new CheckedSource(cluster.node().sources().open(bootstrap, client), cluster.loop());
     }
 
     /** The empty pattern matches every name. */

@@ -1,9 +1,9 @@
 package io.lograft.broker.link;
 
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.RecordIds;
@@ -53,7 +53,7 @@ record DeletedOffsets(
      */
     CompletableFuture<Void> follow(Map<Source.Group, Map<TopicPartition, Source.Committed>> present) {
         if (cluster.image().level().number() < FeatureLevel.LINK_DELETIONS) {
-            return Steps.done();
+            return LoopFutures.done();
         }
         Map<Map.Entry<String, Boolean>, Set<TopicPartition>> known = new HashMap<>();
         present.forEach((group, offsets) -> known.put(Map.entry(group.name(), group.isQueue()), offsets.keySet()));
@@ -62,12 +62,14 @@ record DeletedOffsets(
             Map<TopicPartition, GroupOffset> missing = copies(group);
             missing.keySet().removeAll(known.getOrDefault(Map.entry(group.getGroup(), group.getQueue()), Set.of()));
             return missing.isEmpty()
-                    ? Steps.done()
-                    : confirm(group, missing).handle((nothing, failure) -> failure != null && failures.add(failure));
+                    ? LoopFutures.done()
+                    : confirm(group, missing)
+                            .handle((nothing, failure) ->
+                                    failure != null && failures.add(LoopFutures.expected(failure)));
         };
-        return Steps.each(cluster.groupCoordinators(), GROUPS_AT_ONCE, broker -> eachGroup(broker, "", check))
-                .thenCompose(
-                        nothing -> failures.isEmpty() ? Steps.done() : CompletableFuture.failedFuture(failures.get(0)));
+        return LoopFutures.each(cluster.groupCoordinators(), GROUPS_AT_ONCE, broker -> eachGroup(broker, "", check))
+                .thenCompose(nothing ->
+                        failures.isEmpty() ? LoopFutures.done() : CompletableFuture.failedFuture(failures.get(0)));
     }
 
     private CompletableFuture<Void> eachGroup(
@@ -82,13 +84,13 @@ record DeletedOffsets(
                 throw new LograftException(
                         Messages.code(page.getError()), page.getError().getMessage());
             }
-            return Steps.each(page.getGroupsList(), GROUPS_AT_ONCE, step)
+            return LoopFutures.each(page.getGroupsList(), GROUPS_AT_ONCE, step)
                     .thenCompose(nothing -> page.getMore()
                             ? eachGroup(
                                     broker,
                                     page.getGroups(page.getGroupsCount() - 1).getGroup(),
                                     step)
-                            : Steps.done());
+                            : LoopFutures.done());
         });
     }
 
@@ -117,7 +119,7 @@ record DeletedOffsets(
             if (coordinator.isEmpty()) {
                 undecided.accept("the link may not describe group " + Values.shown(group.getGroup())
                         + " at the source, so its offsets here may be old; check them with `lograft group describe`");
-                return Steps.done();
+                return LoopFutures.done();
             }
             Source.Group theirs =
                     new Source.Group(group.getGroup(), group.getQueue() ? "share" : "consumer", coordinator.get());

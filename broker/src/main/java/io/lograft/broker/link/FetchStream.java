@@ -1,6 +1,6 @@
 package io.lograft.broker.link;
 
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.proto.batch.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -59,20 +59,25 @@ final class FetchStream {
         List<Source.Read> reads = ready.stream()
                 .map(partition -> new Source.Read(partition.partition(), partition.offset(), each))
                 .toList();
-        var unused = Steps.of(() ->
-                        link.source().fetch(reads, bytes, ready.size() < partitions.size() ? BRIEF_WAIT_MS : WAIT_MS))
-                .whenComplete((results, failure) -> {
-                    boolean behind = false;
-                    if (failure == null) {
-                        take(ready, results, askedAtMs);
-                        behind = IntStream.range(0, ready.size())
-                                .anyMatch(i ->
-                                        ready.get(i).offset() < results.get(i).highWatermark());
-                    } else {
-                        ready.forEach(partition -> partition.fail(failure));
-                    }
-                    cluster.loop().schedule(behind ? 0 : Math.max(0, nextMs - cluster.nowMs()), this::fetch);
+        int waitMs = ready.size() < partitions.size() ? BRIEF_WAIT_MS : WAIT_MS;
+        LoopFutures.finish(
+                cluster.loop(),
+                LoopFutures.attempt(() -> link.source().fetch(reads, bytes, waitMs)),
+                results -> {
+                    take(ready, results, askedAtMs);
+                    boolean behind = IntStream.range(0, ready.size())
+                            .anyMatch(
+                                    i -> ready.get(i).offset() < results.get(i).highWatermark());
+                    fetchAt(behind ? cluster.nowMs() : nextMs);
+                },
+                why -> {
+                    ready.forEach(partition -> partition.fail(why));
+                    fetchAt(nextMs);
                 });
+    }
+
+    private void fetchAt(long atMs) {
+        cluster.loop().schedule(Math.max(0, atMs - cluster.nowMs()), this::fetch);
     }
 
     /** The source fills a response in the order of the request, so the partitions that were served go last. */

@@ -1,8 +1,8 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.GroupSettings;
 import io.lograft.metadata.image.QueueSettings;
@@ -37,16 +37,16 @@ record GroupOffsets(LocalCluster cluster, Source source) {
             Consumer<String> problems,
             BiFunction<Source.Group, Map<TopicPartition, Source.Committed>, CompletableFuture<?>> then) {
         return source.groups()
-                .thenCompose(groups -> Steps.each(
+                .thenCompose(groups -> LoopFutures.each(
                         groups.stream().filter(GroupOffsets::hasOffsets).toList(),
                         GROUPS_AT_ONCE,
-                        group -> Steps.reporting(
+                        group -> LoopFutures.reporting(
                                 problems,
                                 () -> source.committed(group, topics).thenCompose(all -> {
                                     Map<TopicPartition, Source.Committed> wanted = new TreeMap<>(all);
                                     wanted.keySet().removeIf(partition -> !topics.contains(partition.topic()));
                                     return wanted.isEmpty()
-                                            ? Steps.done()
+                                            ? LoopFutures.done()
                                             : then.apply(group, wanted).thenRun(() -> {});
                                 }))));
     }
@@ -78,7 +78,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
     /** Fails while a queue would lose one of its settings here, and so might discard dead records or deliver aborted ones. */
     CompletableFuture<Void> requireSettings(Source.Group group) {
         if (!group.isQueue()) {
-            return Steps.done();
+            return LoopFutures.done();
         }
         return source.groupSettings(group).thenAccept(theirs -> {
             Map<String, String> own = GroupSettings.of(cluster.image(), group.name());
@@ -102,7 +102,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
     CompletableFuture<Void> lower(TopicImage topic, List<Long> ends) {
         MirrorOffsetsRequest.Builder request = MirrorOffsetsRequest.newBuilder();
         IntStream.range(0, ends.size()).forEach(index -> request.addOffsets(offset(topic, index, ends.get(index))));
-        return Steps.each(
+        return LoopFutures.each(
                 cluster.groupCoordinators(), GROUPS_AT_ONCE, broker -> new OffsetSender(cluster).send(broker, request));
     }
 

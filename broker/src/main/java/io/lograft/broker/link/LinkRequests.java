@@ -2,7 +2,7 @@ package io.lograft.broker.link;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
@@ -52,7 +52,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
                             .omissions(found.topics().keySet()));
                     return cluster.change(change.setSourceClusterId(found.id()))
                             .thenCompose(done -> request.getValidateOnly()
-                                    ? Steps.done()
+                                    ? LoopFutures.done()
                                     : createTopics(request.getLink().getName(), warnings::add))
                             .thenApply(done -> CreateLinkResponse.newBuilder()
                                     .addAllWarnings(warnings.stream()
@@ -64,11 +64,12 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
 
     /** A client that starts right after the link would otherwise create an ordinary topic in a mirror's place. The coordinator retries what fails here. */
     private CompletableFuture<Void> createTopics(String name, Consumer<String> problems) {
-        return CompletableFuture.anyOf(cluster.pause(TOPICS_WAIT_MS), Steps.reporting(problem -> {}, () -> {
-                    LinkFetcher link = links.require(name);
-                    return link.isRunning() ? Coordinator.followTopics(cluster, link, problems) : Steps.done();
-                }))
-                .thenRun(() -> {});
+        CompletableFuture<Void> created = LoopFutures.reporting(problem -> {}, () -> {
+            LinkFetcher link = links.require(name);
+            return link.isRunning() ? Coordinator.followTopics(cluster, link, problems) : LoopFutures.done();
+        });
+        LoopFutures.detach(cluster.loop(), created);
+        return CompletableFuture.anyOf(cluster.pause(TOPICS_WAIT_MS), created).thenRun(() -> {});
     }
 
     CompletableFuture<CheckLinkResponse> check(CheckLinkRequest request) {
@@ -93,7 +94,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
         boolean reconnects = request.hasBootstrapServers() || request.getSourceConfigCount() > 0;
         return withSource(next.getLink(), LinkChanges.properties(next), source -> {
                     source.expect(before.getSourceClusterId());
-                    return reconnects ? SourceCheck.connect(cluster, source).thenRun(() -> {}) : Steps.done();
+                    return reconnects ? SourceCheck.connect(cluster, source).thenRun(() -> {}) : LoopFutures.done();
                 })
                 .thenCompose(checked -> cluster.change(
                         LinkChange.newBuilder().setName(request.getName()).setAlter(request)))
@@ -120,7 +121,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
         }
         Collection<StoredLink> wanted =
                 request.getName().isEmpty() ? image.byName().values() : List.of(image.require(request.getName()));
-        return Steps.all(wanted.stream()
+        return LoopFutures.all(wanted.stream()
                         .map(link -> Progress.gather(cluster, link.getLink().getName())
                                 .thenApply(progress -> status(link, progress, request.getWithPartitions())))
                         .toList())
@@ -161,6 +162,6 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
     private <T> CompletableFuture<T> withSource(
             ClusterLink link, Map<String, String> properties, Function<Source, CompletableFuture<T>> use) {
         Source source = Definition.open(cluster, link, properties);
-        return Steps.of(() -> use.apply(source)).whenComplete((result, failure) -> source.close());
+        return LoopFutures.attempt(() -> use.apply(source)).whenComplete((result, failure) -> source.close());
     }
 }

@@ -1,19 +1,16 @@
 package io.lograft.broker.link;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.lograft.base.CallReply;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
-import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.group.GroupCoordinator;
@@ -26,7 +23,6 @@ import io.lograft.proto.v1.CheckLinkResponse;
 import io.lograft.proto.v1.CreateLinkResponse;
 import io.lograft.proto.v1.DeleteLinkResponse;
 import io.lograft.proto.v1.DescribeLinksResponse;
-import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.PromoteLinkResponse;
 import java.util.List;
@@ -59,9 +55,9 @@ public final class Links {
         this.local = node -> new LocalCluster(
                 node,
                 view,
-                internalTopics.controller(),
+                internalTopics.changes().controller(),
                 net,
-                internalTopics.barrier(),
+                internalTopics.changes().barrier(),
                 internalTopics,
                 memory.produce(),
                 memory.batchBytesMax());
@@ -92,19 +88,19 @@ public final class Links {
         OffsetReceiver offsets = new OffsetReceiver(cluster, groups, new PromotingTopics());
         nodePort.serve(
                 Rpc.MIRROR_OFFSETS,
-                (request, peer, loop, reply) -> node.loop()
-                        .execute(() -> respond(
-                                Steps.of(() -> offsets.store(request))
-                                        .thenApply(nothing -> MirrorOffsetsResponse.getDefaultInstance()),
-                                MirrorOffsetsResponse.getDefaultInstance(),
-                                reply)));
+                (request, peer, loop, reply) -> Call.respond(
+                        loop,
+                        MirrorOffsetsResponse.getDefaultInstance(),
+                        reply,
+                        () -> LoopFutures.on(node.loop(), () -> offsets.store(request))
+                                .thenApply(nothing -> MirrorOffsetsResponse.getDefaultInstance())));
         nodePort.serve(
                 Rpc.COPIED_OFFSETS,
-                (request, peer, loop, reply) -> node.loop()
-                        .execute(() -> respond(
-                                Steps.of(() -> offsets.copied(request)),
-                                CopiedOffsetsResponse.getDefaultInstance(),
-                                reply)));
+                (request, peer, loop, reply) -> Call.respond(
+                        loop,
+                        CopiedOffsetsResponse.getDefaultInstance(),
+                        reply,
+                        () -> LoopFutures.on(node.loop(), () -> offsets.copied(request))));
     }
 
     /** Stops copying, and closes the connections. */
@@ -166,46 +162,20 @@ public final class Links {
 
     private <Q extends Message, P extends Message> Call<Q, P> row(
             CallType<Q, P> type, RequestKind kind, P empty, BiFunction<LinkRequests, Q, CompletableFuture<P>> call) {
-        return new Call<>(
-                type,
-                kind,
-                message -> Resource.cluster(),
-                response -> (Error) response.getField(errorField(empty)),
-                (message, request, reply) -> {
-                    RunningLinks links = running;
-                    if (links == null || requests.get() >= REQUESTS_MAX) {
-                        reply.fail(
-                                ErrorCode.NOT_READY,
-                                links == null
-                                        ? "the node is starting; retry"
-                                        : "the node is serving " + REQUESTS_MAX + " requests about links; retry");
-                        return;
-                    }
-                    requests.incrementAndGet();
-                    LocalCluster cluster = links.cluster();
-                    cluster.loop()
-                            .execute(() -> respond(
-                                    cluster.current()
-                                            .thenCompose(current ->
-                                                    call.apply(new LinkRequests(links, cluster, current), message))
-                                            .whenComplete((response, failure) -> requests.decrementAndGet()),
-                                    empty,
-                                    reply));
-                });
-    }
-
-    @SuppressWarnings("unchecked") // A message's builder builds its own type.
-    private static <P extends Message> void respond(CompletableFuture<P> result, P empty, CallReply<P> reply) {
-        var unused = result.exceptionally(failure -> {
-                    LograftException why = Steps.cause(failure);
-                    return (P) empty.toBuilder()
-                            .setField(errorField(empty), Messages.error(why.code(), String.valueOf(why.getMessage())))
-                            .build();
-                })
-                .thenAccept(reply::reply);
-    }
-
-    private static FieldDescriptor errorField(Message response) {
-        return response.getDescriptorForType().findFieldByName("error");
+        return Call.async(type, kind, message -> Resource.cluster(), empty, (message, request) -> {
+            RunningLinks links = running;
+            if (links == null || requests.get() >= REQUESTS_MAX) {
+                throw new LograftException(
+                        ErrorCode.NOT_READY,
+                        links == null
+                                ? "the node is starting; retry"
+                                : "the node is serving " + REQUESTS_MAX + " requests about links; retry");
+            }
+            requests.incrementAndGet();
+            LocalCluster cluster = links.cluster();
+            return LoopFutures.on(cluster.loop(), cluster::current)
+                    .thenCompose(current -> call.apply(new LinkRequests(links, cluster, current), message))
+                    .whenComplete((response, failure) -> requests.decrementAndGet());
+        });
     }
 }

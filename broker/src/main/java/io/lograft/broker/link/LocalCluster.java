@@ -6,12 +6,12 @@ import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Net;
-import io.lograft.broker.background.ControllerChanges;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.dataplane.api.group.GroupCoordinator;
@@ -61,13 +61,11 @@ record LocalCluster(
     }
 
     CompletableFuture<Void> pause(long ms) {
-        CompletableFuture<Void> over = new CompletableFuture<>();
-        loop().schedule(Math.max(0, ms), () -> over.complete(null));
-        return over;
+        return LoopFutures.pause(loop(), ms);
     }
 
     <T> CompletableFuture<T> onLoop(CompletableFuture<T> elsewhere) {
-        return elsewhere.whenCompleteAsync((result, failure) -> {}, loop());
+        return LoopFutures.onLoop(loop(), elsewhere);
     }
 
     /** Waits briefly for this node's metadata to be current, and says whether it is. */
@@ -79,16 +77,16 @@ record LocalCluster(
 
     /** Completes once this node's metadata has the change. */
     CompletableFuture<ControlResponse> change(LinkChange.Builder change) {
-        return new ControllerChanges(controller, barrier, loop())
-                .change(ControlRequest.newBuilder().setLinkChange(change));
+        return new ControllerChanges(controller, barrier)
+                .change(ControlRequest.newBuilder().setLinkChange(change), 10_000, loop());
     }
 
     /** Repeats the change until it has no effect on this node's metadata, but at most twice. */
     CompletableFuture<Void> apply(LinkChange.Builder change) {
-        return Steps.each(
+        return LoopFutures.each(
                 List.of(change, change),
                 1,
-                same -> LinkChanges.hasEffect(image(), same.build()) ? change(same) : Steps.done());
+                same -> LinkChanges.hasEffect(image(), same.build()) ? change(same) : LoopFutures.done());
     }
 
     <Q, P> CompletableFuture<P> ask(int broker, CallType<Q, P> type, Q request) {

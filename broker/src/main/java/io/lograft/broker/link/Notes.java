@@ -2,6 +2,7 @@ package io.lograft.broker.link;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Messages;
 import io.lograft.proto.internal.v1.LinkChange;
@@ -56,20 +57,19 @@ final class Notes {
         }
         PartitionNotes.Builder notes = PartitionNotes.newBuilder()
                 .addAllNotes(sent.stream().map(Waiting::note).toList());
-        var unused = cluster.change(LinkChange.newBuilder().setName(link).setNotes(notes))
-                .whenComplete((response, failure) -> {
-                    if (failure != null) {
-                        sent.forEach(one -> one.stored().completeExceptionally(failure));
-                    } else {
-                        response.getLinkChange()
-                                .getRefusedNotesList()
-                                .forEach(position -> sent.get(position)
-                                        .stored()
-                                        .completeExceptionally(new LograftException(
-                                                ErrorCode.NOT_LEADER, "the partition's leader epoch has changed")));
-                        sent.forEach(one -> one.stored().complete(null));
-                    }
-                    cluster.loop().execute(this::send);
-                });
+        LoopFutures.finish(
+                cluster.loop(),
+                cluster.change(LinkChange.newBuilder().setName(link).setNotes(notes))
+                        .whenComplete((response, failure) -> cluster.loop().execute(this::send)),
+                response -> {
+                    response.getLinkChange()
+                            .getRefusedNotesList()
+                            .forEach(position -> sent.get(position)
+                                    .stored()
+                                    .completeExceptionally(new LograftException(
+                                            ErrorCode.NOT_LEADER, "the partition's leader epoch has changed")));
+                    sent.forEach(one -> one.stored().complete(null));
+                },
+                why -> sent.forEach(one -> one.stored().completeExceptionally(why)));
     }
 }

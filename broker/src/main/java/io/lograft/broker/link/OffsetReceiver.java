@@ -1,11 +1,12 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.Chunks;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
@@ -46,10 +47,10 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator, Promot
                 .thenApply(groups -> groups.stream()
                         .filter(group -> group.group().compareTo(request.getAfter()) > 0)
                         .toList())
-                .thenCompose(groups -> Steps.each(groups, GROUPS_AT_ONCE, group -> {
+                .thenCompose(groups -> LoopFutures.each(groups, GROUPS_AT_ONCE, group -> {
                     if (bytes.get() >= PAGE_BYTES) {
                         page.setMore(true);
-                        return Steps.done();
+                        return LoopFutures.done();
                     }
                     return copied(group, request.getLink()).thenAccept(copies -> {
                         if (copies.getPartitionsCount() > 0) {
@@ -103,11 +104,11 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator, Promot
                     request.getLast() ? OffsetCopy.LAST : OffsetCopy.FOLLOW);
         }
         return this.<List<GroupSummary>>ask(coordinator::list)
-                .thenCompose(groups -> Steps.each(
+                .thenCompose(groups -> LoopFutures.each(
                         groups,
                         GROUPS_AT_ONCE,
-                        group -> Steps.each(
-                                Steps.parts(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group.group())),
+                        group -> LoopFutures.each(
+                                Chunks.of(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group.group())),
                                 1,
                                 part -> store(
                                         group.group(), group.type() == GroupType.SHARE, part, OffsetCopy.LOWER))));

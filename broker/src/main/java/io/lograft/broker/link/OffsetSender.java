@@ -1,7 +1,8 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.Chunks;
 import io.lograft.base.LograftException;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupLimits;
@@ -16,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 record OffsetSender(LocalCluster cluster) {
     /** {@code kind} has the flags of the requests. */
     CompletableFuture<Void> write(String group, List<GroupOffset> offsets, MirrorOffsetsRequest.Builder kind) {
-        return Steps.each(
-                Steps.parts(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group)),
+        return LoopFutures.each(
+                Chunks.of(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group)),
                 1,
                 part -> coordinatorOf(group)
                         .thenCompose(broker ->

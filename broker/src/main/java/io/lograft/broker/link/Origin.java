@@ -1,7 +1,10 @@
 package io.lograft.broker.link;
 
 import com.google.protobuf.ByteString;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.Chunks;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.internal.v1.CommonLog;
@@ -42,7 +45,7 @@ public final class Origin {
         if (mirror.getPromotedAtMs() != 0) {
             String head = HexFormat.of().formatHex(mirror.getSourceTopicId().toByteArray()) + ":"
                     + mirror.getGeneration() + ":" + mirror.getPromotedAtMs() + ":";
-            for (List<PartitionMirror> part : Steps.parts(mirror.getPartitionsList(), PARTITIONS_PER_KEY)) {
+            for (List<PartitionMirror> part : Chunks.of(mirror.getPartitionsList(), PARTITIONS_PER_KEY)) {
                 settings.put(
                         PREFIX + settings.size(),
                         part.stream()
@@ -56,6 +59,18 @@ public final class Origin {
 
     /** Empty for a topic that was never promoted. */
     static Optional<CommonLog> parse(Map<String, String> settings) {
+        try {
+            return read(settings);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            throw new LograftException(
+                    ErrorCode.LINK_REFUSED,
+                    "the source's setting " + PREFIX + "0 is " + Values.shown(settings.getOrDefault(PREFIX + 0, ""))
+                            + ", which is malformed; only a Lograft cluster should report that setting",
+                    malformed);
+        }
+    }
+
+    private static Optional<CommonLog> read(Map<String, String> settings) {
         CommonLog.Builder origin = CommonLog.newBuilder();
         for (int part = 0; settings.containsKey(PREFIX + part); part++) {
             String[] fields = settings.getOrDefault(PREFIX + part, "").split(":", FIELDS);

@@ -1,11 +1,12 @@
 package io.lograft.broker.link;
 
 import com.google.protobuf.ByteString;
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.metadata.image.TopicImage;
@@ -28,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionCopy {
     private static final Logger LOG = LogManager.getLogger(PartitionCopy.class);
-    private static final long RETRY_MIN_MS = 20;
-    private static final long RETRY_MAX_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, 1_000);
     private static final long COMPLETION_NOTE_MIN_MS = 1_000;
     private static final long SILENCE_MAX_MS = 5_000;
     private static final long LOWER_EPOCH_MAX_MS = 30_000;
@@ -43,7 +43,7 @@ final class PartitionCopy {
     private long completeAtMs;
     private @Nullable Attempt attempt;
     private int generation;
-    private long retryMs = RETRY_MIN_MS;
+    private int failures;
     private String problem = "";
     private long start;
     private long committed;
@@ -114,11 +114,11 @@ final class PartitionCopy {
         guard(
                 own,
                 link.whenItsTurn(() -> own != generation
-                        ? Steps.done()
+                        ? LoopFutures.done()
                         : cluster.onLoop(cluster.node().logs().describe(id, leaderEpoch, copies))
                                 .thenCompose(position -> {
                                     if (own != generation) {
-                                        return Steps.done();
+                                        return LoopFutures.done();
                                     }
                                     start = position.start();
                                     committed = position.highWatermark();
@@ -127,8 +127,8 @@ final class PartitionCopy {
                                         return verify(own, position);
                                     }
                                     problem = stored.getStopped();
-                                    beginAfter(RETRY_MAX_MS);
-                                    return Steps.done();
+                                    beginAfter(BACKOFF.maxMs());
+                                    return LoopFutures.done();
                                 })));
     }
 
@@ -188,11 +188,10 @@ final class PartitionCopy {
 
     /** A failure of the step ends its attempt, if that is still the current one. */
     private void guard(int own, CompletableFuture<?> step) {
-        var unused = step.exceptionally(failure -> {
+        LoopFutures.finish(cluster.loop(), step, result -> {}, why -> {
             if (own == generation) {
-                fail(Steps.cause(failure));
+                fail(why);
             }
-            return null;
         });
     }
 
@@ -204,9 +203,9 @@ final class PartitionCopy {
             guard(generation, note(stored.toBuilder().setStopped(problem)).thenRun(() -> link.restart(this, id)));
             return;
         }
-        link.onFailure(name, problem, retryMs == RETRY_MAX_MS);
-        beginAfter(retryMs);
-        retryMs = Math.min(RETRY_MAX_MS, 2 * retryMs);
+        long delayMs = BACKOFF.delayMs(++failures);
+        link.onFailure(name, problem, delayMs == BACKOFF.maxMs());
+        beginAfter(delayMs);
     }
 
     private CompletableFuture<Void> note(PartitionMirror.Builder builder) {
@@ -270,7 +269,7 @@ final class PartitionCopy {
             Runnable release = link.hold(fetched.batches().remaining());
             guard(
                     own,
-                    Steps.of(() -> copy(fetched, askedAtMs))
+                    LoopFutures.attempt(() -> copy(fetched, askedAtMs))
                             .whenComplete((nothing, failure) -> release.run())
                             .thenRun(() -> busy = false));
         }
@@ -281,7 +280,7 @@ final class PartitionCopy {
                 // The consent is used up before the append, so that it cannot cover a later change of the source.
                 maySkip = true;
                 return note(stored.toBuilder().setMaySkip(false))
-                        .thenCompose(nothing -> isOver() ? Steps.done() : copy(fetched, askedAtMs));
+                        .thenCompose(nothing -> isOver() ? LoopFutures.done() : copy(fetched, askedAtMs));
             }
             boolean allDeleted =
                     batches.isEmpty() && sourceStart > tail.end() && sourceStart >= fetched.highWatermark();
@@ -302,7 +301,7 @@ final class PartitionCopy {
                             : CompletableFuture.<Set<Long>>completedFuture(new HashSet<>()))
                     .thenCompose(doomed -> {
                         if (isOver()) {
-                            return Steps.done();
+                            return LoopFutures.done();
                         }
 
                         append(tail.add(batches, sourceStart, doomed));
@@ -364,7 +363,7 @@ final class PartitionCopy {
                 completeAtMs = askedAtMs;
             }
             if (epoch < 0 || (stored.hasSourceEpoch() && epoch <= stored.getSourceEpoch())) {
-                return Steps.done();
+                return LoopFutures.done();
             }
             long first = batches.stream()
                     .filter(batch -> batch.leaderEpoch() == epoch)
@@ -393,7 +392,7 @@ final class PartitionCopy {
                                 })
                                 .thenRun(() -> {
                                     committed = Math.max(committed, chunk.end());
-                                    retryMs = RETRY_MIN_MS;
+                                    failures = 0;
                                     link.onCopied(bytes);
                                     onProgress();
                                 }));
@@ -411,17 +410,17 @@ final class PartitionCopy {
             }
             onProgress();
             if (tail.end() < fetched.highWatermark()) {
-                return Steps.done();
+                return LoopFutures.done();
             }
             completeAtMs = askedAtMs;
             if (committed >= sourceEnd) {
-                retryMs = RETRY_MIN_MS;
+                failures = 0;
             }
             boolean due = stored.getCompleteAtMs() == LinkChanges.GAPS_ACCEPTED
                     || (tail.end() > 0
                             && askedAtMs - stored.getCompleteAtMs()
                                     > Math.max(COMPLETION_NOTE_MIN_MS, tombstoneRetentionMs() / 4));
-            return due ? note(stored.toBuilder().setCompleteAtMs(askedAtMs)) : Steps.done();
+            return due ? note(stored.toBuilder().setCompleteAtMs(askedAtMs)) : LoopFutures.done();
         }
 
         private void onProgress() {

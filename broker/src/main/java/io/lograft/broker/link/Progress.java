@@ -1,7 +1,7 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.PartitionImage;
@@ -36,10 +36,10 @@ record Progress(ClusterImage image, Map<TopicIdPartition, LeaderProgress> partit
                 .setLink(link)
                 .setMetadataVersion(image.version())
                 .build();
-        return Steps.each(
+        return LoopFutures.each(
                         cluster.brokers(),
                         100,
-                        broker -> Steps.reporting(
+                        broker -> LoopFutures.reporting(
                                 progress.problems::add,
                                 () -> cluster.ask(broker, Rpc.LINK_PROGRESS, request)
                                         .thenAccept(progress::add)))

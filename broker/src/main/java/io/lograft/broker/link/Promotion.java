@@ -1,8 +1,8 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.TopicImage;
@@ -81,7 +81,7 @@ final class Promotion {
         }
         return (request.getForce()
                         ? awaitReports(cluster.nowMs() + REPORTS_MS)
-                        : Steps.of(() -> complete(wanted)).exceptionally(Promotion::refuse))
+                        : LoopFutures.attempt(() -> complete(wanted)).exceptionally(Promotion::refuse))
                 .thenCompose(this::commit);
     }
 
@@ -99,7 +99,7 @@ final class Promotion {
     }
 
     private static Progress refuse(Throwable failure) {
-        throw LinkChanges.refused("nothing was promoted: " + Steps.message(failure)
+        throw LinkChanges.refused("nothing was promoted: " + LoopFutures.message(failure)
                 + "; if the source is lost, add --force, which promotes every topic unless --topics names some");
     }
 
@@ -260,13 +260,14 @@ final class Promotion {
         GroupOffsets groups = new GroupOffsets(cluster, link.source());
         return new DeletedOffsets(cluster, link, progress, names, true, (group, partition) -> true, warnings::add)
                 .follow(snapshot.offsets())
-                .thenCompose(nothing -> Steps.each(
+                .thenCompose(nothing -> LoopFutures.each(
                         snapshot.offsets().entrySet(),
                         100,
                         group -> groups.write(group.getKey(), group.getValue(), progress, true)))
-                .exceptionallyCompose(failure -> Steps.cause(failure).code().retriable() && cluster.nowMs() < deadlineMs
-                        ? cluster.pause(POLL_MS).thenCompose(nothing -> storeOffsets(snapshot, progress))
-                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(
+                        failure -> LoopFutures.expected(failure).code().retriable() && cluster.nowMs() < deadlineMs
+                                ? cluster.pause(POLL_MS).thenCompose(nothing -> storeOffsets(snapshot, progress))
+                                : CompletableFuture.failedFuture(failure));
     }
 
     /** Responds once the brokers know of it, so that no producer is refused afterwards. */

@@ -1,9 +1,10 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.Chunks;
 import io.lograft.base.Decision;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicId;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
@@ -54,7 +55,7 @@ final class SourceCheck {
     static CompletableFuture<Source.Cluster> connect(LocalCluster cluster, Source source) {
         return source.describe(null).handle((found, failure) -> {
             if (failure != null) {
-                throw LinkChanges.refused(Steps.message(failure));
+                throw LinkChanges.refused(LoopFutures.message(failure));
             }
             if (found.id().equals(cluster.image().clusterId())) {
                 throw LinkChanges.refused(
@@ -81,9 +82,9 @@ final class SourceCheck {
                         obstacles.add(
                                 "no topic that the link may describe matches; check the pattern, and the link's rights at the source");
                     }
-                    return Steps.all(List.of(
+                    return LoopFutures.all(List.of(
                             source.accounts().thenAccept(this::checkAccounts),
-                            Steps.reporting(
+                            LoopFutures.reporting(
                                     problem -> obstacles.add("the schemas cannot be copied: " + problem),
                                     () -> link.getSchemas()
                                             ? cluster.onLoop(cluster.node()
@@ -91,18 +92,19 @@ final class SourceCheck {
                                                     .check(
                                                             properties,
                                                             new LinkedSubjects(cluster.image(), link.getName())))
-                                            : Steps.done()),
-                            Steps.reporting(
-                                    obstacles::add, () -> Steps.each(Steps.parts(topics, 100), 1, this::checkTopics)),
-                            Steps.reporting(
+                                            : LoopFutures.done()),
+                            LoopFutures.reporting(
+                                    obstacles::add,
+                                    () -> LoopFutures.each(Chunks.of(topics, 100), 1, this::checkTopics)),
+                            LoopFutures.reporting(
                                     problem -> warnings.add("the topics' size is unknown: " + problem),
                                     () -> checkSpace(names)),
-                            Steps.reporting(
+                            LoopFutures.reporting(
                                     problem -> obstacles.add("the groups cannot be listed: " + problem),
                                     () -> source.groups()
                                             .thenAccept(this::checkGroups)
                                             .thenCompose(listed -> checkOffsets(names))),
-                            Steps.reporting(
+                            LoopFutures.reporting(
                                     problem -> (link.getAcls() ? obstacles : warnings)
                                             .add(
                                                     "the ACLs cannot be listed (" + problem
@@ -117,10 +119,10 @@ final class SourceCheck {
 
     private CompletableFuture<Void> checkTopics(List<Source.Topic> topics) {
         return source.settings(topics.stream().map(Source.Topic::name).toList(), List.of())
-                .thenCompose(settings -> Steps.each(
+                .thenCompose(settings -> LoopFutures.each(
                         topics,
                         topics.size(),
-                        topic -> Steps.reporting(
+                        topic -> LoopFutures.reporting(
                                 problem -> obstacles.add("topic '" + topic.name() + "': " + problem),
                                 () -> checkTopic(topic, settings.get(topic.name())))));
     }
@@ -163,7 +165,7 @@ final class SourceCheck {
                     + "' is tiered at the source, and its size counts only the local part; its copy would keep all of it on the disks, unless the cluster has "
                     + TierConfigs.DEFAULT_ENABLE + "=true");
         }
-        return Steps.done();
+        return LoopFutures.done();
     }
 
     private CompletableFuture<Void> checkSpace(Set<String> topics) {
@@ -173,7 +175,7 @@ final class SourceCheck {
                             .filter(size -> topics.contains(size.getKey().topic()))
                             .mapToLong(Map.Entry::getValue)
                             .sum());
-                    return Steps.all(cluster.brokers().stream()
+                    return LoopFutures.all(cluster.brokers().stream()
                             .map(broker -> cluster.ask(
                                     broker,
                                     Rpc.DESCRIBE_STORAGE,
@@ -200,7 +202,7 @@ final class SourceCheck {
         return groups.read(
                 topics,
                 obstacles::add,
-                (group, committed) -> Steps.reporting(warnings::add, () -> groups.requireSettings(group)));
+                (group, committed) -> LoopFutures.reporting(warnings::add, () -> groups.requireSettings(group)));
     }
 
     private void checkGroups(List<Source.Group> groups) {

@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
-import io.lograft.broker.background.Steps;
+import io.lograft.base.Chunks;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
@@ -26,14 +27,14 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
 
     /** A topic that cannot be followed goes to {@code problems}, and does not hold up the others. */
     CompletableFuture<Void> follow(Collection<Source.Topic> topics, Consumer<String> problems) {
-        return Steps.each(
-                Steps.parts(topics, TOPICS_AT_ONCE),
+        return LoopFutures.each(
+                Chunks.of(topics, TOPICS_AT_ONCE),
                 1,
                 part -> source.settings(part.stream().map(Source.Topic::name).toList(), List.of())
-                        .thenCompose(settings -> Steps.each(
+                        .thenCompose(settings -> LoopFutures.each(
                                 part,
                                 TOPICS_AT_ONCE,
-                                topic -> Steps.reporting(
+                                topic -> LoopFutures.reporting(
                                         problem -> problems.accept("topic '" + topic.name() + "': " + problem),
                                         () -> follow(topic, settings.get(topic.name()))))));
     }
@@ -69,7 +70,7 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
                 return adopt(follow.getFollow(), local, origin.get()).thenCompose(nothing -> cluster.apply(follow));
             }
             return cluster.image().links().require(link).getPromotedList().contains(topic.name())
-                    ? Steps.done()
+                    ? LoopFutures.done()
                     : cluster.apply(follow);
         });
     }

@@ -2,7 +2,7 @@ package io.lograft.broker.link;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.dataplane.api.Mirroring;
 import io.lograft.proto.batch.RecordBatch;
@@ -38,7 +38,7 @@ record Verification(Source source, Source.Partition partition) {
     /** Two logs that have the same offset in the same leader epoch are equal up to there. */
     private CompletableFuture<Void> checkEpoch(long end, PartitionMirror stored) {
         if (!stored.hasSourceEpoch()) {
-            return Steps.done();
+            return LoopFutures.done();
         }
         int epoch = stored.getSourceEpoch();
 

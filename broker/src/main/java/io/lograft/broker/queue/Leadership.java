@@ -3,11 +3,10 @@ package io.lograft.broker.queue;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.proto.internal.v1.ShareState;
-import io.lograft.proto.internal.v1.TransactionResponse;
-import io.lograft.proto.internal.v1.TransactionStep;
 import java.util.function.Consumer;
 
 /** One queue's partition under one leader epoch of this node, until its window closes. Owned by the partition's loop. */
@@ -63,9 +62,9 @@ final class Leadership {
     }
 
     /** Sends a claim or a write to the group's coordinator. There is no reply once the window has closed. */
-    void send(ShareState.Builder state, Consumer<TransactionResponse> reply) {
+    void send(ShareState.Builder state, Consumer<ShareStates.Reply> reply) {
         state.setGroup(group).setTopicId(Messages.bytes(id.topicId())).setPartition(id.partition());
-        node().steps().send(TransactionStep.newBuilder().setShare(state).build(), loop(), response -> {
+        node().states().store(state.build(), loop(), response -> {
             if (!over) {
                 reply.accept(response);
             }

@@ -2,11 +2,11 @@ package io.lograft.broker.queue;
 
 import io.lograft.base.Net;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.queue.window.Window;
 import io.lograft.dataplane.DataPlane;
-import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 record QueueNode(
         DataPlane dataPlane,
         MetadataView view,
-        TransactionPeers steps,
+        ShareStates states,
         Net net,
         NodeMemory memory,
         AtomicInteger windows,

@@ -5,6 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Caller;
@@ -15,7 +16,6 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.group.GroupNames;
-import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.op.InternalTopics;
@@ -38,10 +38,10 @@ public final class Queues {
     private final List<LoopQueues> inOrder = new CopyOnWriteArrayList<>();
 
     /** {@code net} reaches node ports as this node. */
-    public Queues(RequestChain chain, DataPlane dataPlane, MetadataView view, TransactionPeers steps, Net net) {
+    public Queues(RequestChain chain, DataPlane dataPlane, MetadataView view, ShareStates states, Net net) {
         this.chain = chain;
         this.node = new QueueNode(
-                dataPlane, view, steps, net, chain.memory(), new AtomicInteger(), new AtomicLong(), new QueueStarts());
+                dataPlane, view, states, net, chain.memory(), new AtomicInteger(), new AtomicLong(), new QueueStarts());
         view.watch(delta -> inOrder.forEach(LoopQueues::reviewSoon), from -> {});
     }
 

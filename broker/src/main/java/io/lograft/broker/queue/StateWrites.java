@@ -2,11 +2,10 @@ package io.lograft.broker.queue;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
-import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.internal.v1.ShareState;
-import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -174,19 +173,20 @@ final class StateWrites {
         led.send(ShareState.newBuilder().setOffset(startOffset).setClaim(claim), this::onResponse);
     }
 
-    private void onResponse(TransactionResponse response) {
-        if (TransactionResponses.code(response) == ErrorCode.FENCED_LEADER_EPOCH) {
+    private void onResponse(ShareStates.Reply response) {
+        if (response.code() == ErrorCode.FENCED_LEADER_EPOCH) {
             onFenced.run();
             return;
         }
         List<Waiter> done = inFlight;
         inFlight = List.of();
-        failure = response.getError().getMessage();
-        if (!response.hasError()) {
-            onCommitted.accept(response.getShare().getRefusedHoldersList());
+        failure = response.error().getMessage();
+        if (!response.failed()) {
+            onCommitted.accept(
+                    response.stored() == null ? List.of() : response.stored().getRefusedHoldersList());
         }
-        done.forEach(waiter -> waiter.onStored(!response.hasError()));
-        if (response.hasError()) {
+        done.forEach(waiter -> waiter.onStored(!response.failed()));
+        if (response.failed()) {
             led.schedule(RETRY_MS, this::write);
             return;
         }

@@ -7,7 +7,6 @@ import io.lograft.broker.queue.window.Window;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
-import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareEpoch;
@@ -49,14 +48,14 @@ final class WindowLoad {
 
     private void claim(String reset, ShareState.Builder initial) {
         led.send(initial.setClaim(ShareClaim.newBuilder().setLeaderEpoch(led.leaderEpoch)), response -> {
-            if (TransactionResponses.code(response) == ErrorCode.FENCED_LEADER_EPOCH) {
+            if (response.code() == ErrorCode.FENCED_LEADER_EPOCH) {
                 onFenced.run();
-            } else if (response.hasError()) {
-                lastFailure = response.getError().getMessage();
+            } else if (response.failed()) {
+                lastFailure = response.error().getMessage();
                 led.schedule(REFUSED_RETRY_MS, () -> claim(reset, initial));
-            } else if (response.hasShare()) {
+            } else if (response.stored() != null) {
                 led.node().starts().endTurn(led);
-                fit(response.getShare());
+                fit(response.stored());
             } else {
                 search(reset);
             }

@@ -4,17 +4,14 @@ import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.MetadataView;
-import io.lograft.broker.request.Handler;
-import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.proto.v1.Error;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.logging.log4j.LogManager;
@@ -78,22 +75,20 @@ final class RegistryWork {
     }
 
     /** @param parsedSubject of a call that parses a caller's schema; null for other calls */
-    <Q extends Message, P> Handler<Q, P> handler(
-            BiFunction<Q, Request, CompletableFuture<P>> call,
-            Function<Error, P> refusal,
-            @Nullable Function<Q, String> parsedSubject) {
-        return (message, request, reply) -> {
+    <Q extends Message, P> BiFunction<Q, Request, CompletableFuture<P>> bounded(
+            BiFunction<Q, Request, CompletableFuture<P>> call, @Nullable Function<Q, String> parsedSubject) {
+        return (message, request) -> {
             long bytes = CALL_BYTES + message.getSerializedSize();
             PendingBytes pending = parsedSubject == null ? others : parsing;
             String subject = parsedSubject == null ? "" : parsedSubject.apply(message);
             if (!pending.add(subject, bytes)) {
-                reply.reply(refusal.apply(error(busy())));
-                return;
+                throw busy();
             }
-            var unused = call.apply(message, request).whenComplete((response, failure) -> {
-                pending.remove(subject, bytes);
-                reply.reply(failure == null ? response : refusal.apply(error(failure)));
-            });
+            return LoopFutures.attempt(() -> call.apply(message, request))
+                    .whenComplete((response, failure) -> pending.remove(subject, bytes))
+                    .exceptionally(failure -> {
+                        throw refusal(failure, request.loop());
+                    });
         };
     }
 
@@ -124,12 +119,14 @@ final class RegistryWork {
         }
     }
 
-    static Error error(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    /** The parsers run on a client's schema and change no state, so a defect in them costs only that request. */
+    static LograftException refusal(Throwable failure, EventLoop loop) {
+        Throwable cause = LoopFutures.unwrap(failure);
         if (cause instanceof LograftException known) {
-            return Messages.error(known.code(), String.valueOf(known.getMessage()));
+            return known;
         }
         LOG.error("The schema registry failed to serve a request.", cause);
-        return Messages.error(ErrorCode.UNKNOWN, "the schema registry failed; the node's log has the details");
+        loop.onContainedDefect(cause);
+        return new LograftException(ErrorCode.UNKNOWN, "the schema registry failed; the node's log has the details");
     }
 }

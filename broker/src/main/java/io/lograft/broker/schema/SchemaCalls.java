@@ -1,6 +1,5 @@
 package io.lograft.broker.schema;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
@@ -9,16 +8,15 @@ import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
-import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.schema.SchemaChanges;
 import io.lograft.metadata.schema.Subjects;
-import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
@@ -26,7 +24,6 @@ import io.lograft.proto.v1.AlterSchemaSettingsResponse;
 import io.lograft.proto.v1.CheckSchemaResponse;
 import io.lograft.proto.v1.DeleteSchemaVersionsResponse;
 import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
-import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.GetSchemaRequest;
 import io.lograft.proto.v1.GetSchemaResponse;
 import io.lograft.proto.v1.GetSchemaVersionResponse;
@@ -49,9 +46,8 @@ public final class SchemaCalls {
     private static final Set<RequestKind> PARSING =
             Set.of(RequestKind.REGISTER_SCHEMA, RequestKind.LOOKUP_SCHEMA, RequestKind.CHECK_SCHEMA);
 
-    private final ControllerAccess controller;
+    private final ControllerChanges changes;
     private final MetadataView view;
-    private final Barrier barrier;
     private final RegistryWork work;
     private final FairThreads threads;
     private final Worker planner;
@@ -65,9 +61,8 @@ public final class SchemaCalls {
             Barrier barrier,
             EventLoop planner,
             SchemaResources resources) {
-        this.controller = controller;
+        this.changes = new ControllerChanges(controller, barrier);
         this.view = view;
-        this.barrier = barrier;
         this.work = new RegistryWork(view, barrier);
         this.threads = new FairThreads(resources.registry(), SchemaResources.REGISTRY_THREADS);
         this.planner = Worker.on(planner);
@@ -160,21 +155,12 @@ public final class SchemaCalls {
             Function<Q, List<Resource>> resources,
             P empty,
             BiFunction<Q, Request, CompletableFuture<P>> call) {
-        FieldDescriptor field = empty.getDescriptorForType().findFieldByName("error");
-        return new Call<>(
+        return Call.async(
                 type,
                 kind,
                 resources,
-                response -> (Error) response.getField(field),
-                work.handler(call, refusal(empty), PARSING.contains(kind) ? SchemaCalls::subjectOf : null));
-    }
-
-    /** Makes responses of the same type as {@code empty}. */
-    @SuppressWarnings("unchecked") // A message's builder builds its own type.
-    static <P extends Message> Function<Error, P> refusal(Message empty) {
-        return error -> (P) empty.toBuilder()
-                .setField(empty.getDescriptorForType().findFieldByName("error"), error)
-                .build();
+                empty,
+                work.bounded(call, PARSING.contains(kind) ? SchemaCalls::subjectOf : null));
     }
 
     private static String subjectOf(Message message) {
@@ -253,24 +239,7 @@ public final class SchemaCalls {
 
     /** Completes on the request's loop, once this node has the change. */
     private CompletableFuture<ControlResponse> change(ControlRequest.Builder change, Request request) {
-        CompletableFuture<ControlResponse> result = new CompletableFuture<>();
         EventLoop loop = request.loop();
-        ControlHandler handler = new ControlHandler() {
-            @Override
-            public void onReply(ControlResponse answer) {
-                if (answer.hasError()) {
-                    onFailure(
-                            Messages.code(answer.getError()), answer.getError().getMessage());
-                } else {
-                    barrier.await(answer.getMetadataVersion(), loop, () -> result.complete(answer));
-                }
-            }
-
-            @Override
-            public void onFailure(ErrorCode code, String text) {
-                result.completeExceptionally(new LograftException(code, text));
-            }
-        };
         // An older controller would call the request invalid.
         CompletableFuture<?> allowed = view.image().level().number() >= FeatureLevel.SCHEMAS
                 ? CompletableFuture.allOf()
@@ -278,9 +247,6 @@ public final class SchemaCalls {
                     SchemaChanges.requireLevel(image);
                     return image;
                 });
-        return allowed.thenCompose(level -> {
-            controller.ask(change.build(), CHANGE_LIMIT_MS, loop, handler);
-            return result;
-        });
+        return allowed.thenCompose(level -> changes.change(change, CHANGE_LIMIT_MS, loop));
     }
 }

@@ -111,7 +111,7 @@ public final class SchemaValidation {
                             .map(side -> new PartCheck(side, topic, image.schemas(), parsed, recordBytesMax))
                             .toList(),
                     checkpoint);
-            Verdict verdict = scan(check, batch, topic);
+            Verdict verdict = scan(check, batch, topic, loop);
             return () -> then.accept(verdict, check.hasUnknownSchema());
         };
         if (sides.stream().noneMatch(side -> PartCheck.parses(side, topic))) {
@@ -125,12 +125,12 @@ public final class SchemaValidation {
                     }
                     turn.run();
                 }))
-                .whenComplete((answer, defect) ->
-                        loop.execute(defect == null ? answer : () -> then.accept(defective(topic, defect), false)));
+                .whenComplete((answer, defect) -> loop.execute(
+                        defect == null ? answer : () -> then.accept(defective(topic, defect, loop), false)));
     }
 
     /** A batch that cannot be scanned is refused. The leader's own checks go first, and explain a malformed one. */
-    private Verdict scan(BatchSchemas check, ByteBuffer batch, TopicImage topic) {
+    private Verdict scan(BatchSchemas check, ByteBuffer batch, TopicImage topic, EventLoop loop) {
         try {
             if (batch.remaining() < BatchLayout.RECORDS || !RecordBatch.isComplete(batch, batch.position())) {
                 throw new LograftException(ErrorCode.INVALID_BATCH, "the batch is incomplete; send whole batches");
@@ -143,11 +143,12 @@ public final class SchemaValidation {
         } catch (LograftException refused) {
             return failing(refused);
         } catch (RuntimeException | StackOverflowError defect) {
-            return defective(topic, defect);
+            return defective(topic, defect, loop);
         }
     }
 
-    private static Verdict defective(TopicImage topic, Throwable defect) {
+    private static Verdict defective(TopicImage topic, Throwable defect, EventLoop loop) {
+        loop.onContainedDefect(defect);
         LOG.error("A batch for the topic {} could not be validated.", topic.name(), defect);
         return failing(new LograftException(
                 ErrorCode.INVALID_BATCH, "the batch could not be validated; the node's log has the details"));

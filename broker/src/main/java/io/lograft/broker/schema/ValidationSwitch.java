@@ -3,10 +3,12 @@ package io.lograft.broker.schema;
 import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.text.Values;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Handler;
+import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.SchemaImage;
 import io.lograft.metadata.image.TopicImage;
@@ -25,6 +27,7 @@ import io.lograft.schema.Resolved;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -35,12 +38,14 @@ record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads thr
     /** Another call is returned as it is. */
     Call<?, ?> guarded(Call<?, ?> call) {
         if (call.type().equals(Rpc.CREATE_TOPIC)) {
-            return guarded(call, CreateTopicResponse.getDefaultInstance());
+            return guarded(call.as(Rpc.CREATE_TOPIC), CreateTopicResponse.getDefaultInstance());
         }
-        return call.type().equals(Rpc.ALTER_CONFIG) ? guarded(call, AlterConfigResponse.getDefaultInstance()) : call;
+        return call.type().equals(Rpc.ALTER_CONFIG)
+                ? guarded(call.as(Rpc.ALTER_CONFIG), AlterConfigResponse.getDefaultInstance())
+                : call;
     }
 
-    private <Q extends Message, P extends Message> Call<Q, P> guarded(Call<Q, P> call, Message empty) {
+    private <Q extends Message, P extends Message> Call<Q, P> guarded(Call<Q, P> call, P empty) {
         Handler<Q, P> handler = (message, request, reply) -> {
             ClusterImage image = view.image();
             List<String> subjects = subjects(message, image);
@@ -48,20 +53,20 @@ record ValidationSwitch(MetadataView view, ParsedSchemas parsed, FairThreads thr
                 call.handler().handle(message, request, reply);
                 return;
             }
-            var unused = threads.of(subjects.get(0), request.loop().clock())
+            CompletableFuture<Q> checked = threads.of(
+                            subjects.get(0), request.loop().clock())
                     .run(checkpoint -> {
                         subjects.forEach(subject -> check(subject, image.schemas(), checkpoint));
                         return message;
                     })
-                    .whenCompleteAsync(
-                            (checked, failure) -> {
-                                if (failure == null) {
-                                    call.handler().handle(message, request, reply);
-                                } else {
-                                    reply.reply(SchemaCalls.<P>refusal(empty).apply(RegistryWork.error(failure)));
-                                }
-                            },
-                            request.loop());
+                    .exceptionally(failure -> {
+                        throw RegistryWork.refusal(failure, request.loop());
+                    });
+            LoopFutures.finish(
+                    request.loop(),
+                    LoopFutures.onLoop(request.loop(), checked),
+                    valid -> call.handler().handle(valid, request, reply),
+                    why -> reply.reply(Messages.refusal(empty, Messages.error(why))));
         };
         return new Call<>(call.type(), call.kind(), call.resources(), call.error(), handler);
     }

@@ -1,7 +1,7 @@
 package io.lograft.broker.tier;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.dataplane.tier.PartitionObjects;
@@ -51,7 +51,8 @@ final class Backups {
             deletionProblem = "";
         }
 
-        return CompletableFuture.allOf(savesMetadata(cluster.image()) ? saveMetadata() : Steps.done(), saveCoverage());
+        return CompletableFuture.allOf(
+                savesMetadata(cluster.image()) ? saveMetadata() : LoopFutures.done(), saveCoverage());
     }
 
     /** A folder that was listed before the metadata was read, and has no topic in it, belongs to a deleted one. */
@@ -60,7 +61,7 @@ final class Backups {
         Set<String> folders = new TreeSet<>();
         return bucket.forEach(PartitionObjects.TOPICS, names -> {
                     folders.addAll(names);
-                    return Steps.done();
+                    return LoopFutures.done();
                 })
                 // The metadata can also be restored while this broker runs.
                 .thenCompose(listed -> new StoreCheck(cluster).requireNotBehind(bucket))
@@ -87,25 +88,30 @@ final class Backups {
     private void deleteTopics(Set<String> folders) {
         deleting = true;
         List<String> problems = new ArrayList<>();
-        var unused = Steps.each(
-                        folders.stream()
-                                .filter(name -> name.matches("\\p{XDigit}{32}/"))
-                                .toList(),
-                        1,
-                        topic -> Steps.reporting(problems::add, () -> {
-                            String folder = PartitionObjects.TOPICS + topic;
-                            return cluster.bucket()
-                                    .forEach(
-                                            folder,
-                                            partitions -> Steps.each(
-                                                    partitions, 4, partition -> deletePartition(folder + partition)));
-                        }))
-                .thenRun(() -> {
-                    deleting = false;
-                    deletionProblem = problems.isEmpty()
-                            ? ""
-                            : "the objects of " + problems.size() + " deleted topics remain: " + problems.get(0);
-                });
+        LoopFutures.detach(
+                cluster.loop(),
+                LoopFutures.each(
+                                folders.stream()
+                                        .filter(name -> name.matches("\\p{XDigit}{32}/"))
+                                        .toList(),
+                                1,
+                                topic -> LoopFutures.reporting(problems::add, () -> {
+                                    String folder = PartitionObjects.TOPICS + topic;
+                                    return cluster.bucket()
+                                            .forEach(
+                                                    folder,
+                                                    partitions -> LoopFutures.each(
+                                                            partitions,
+                                                            4,
+                                                            partition -> deletePartition(folder + partition)));
+                                }))
+                        .thenRun(() -> {
+                            deleting = false;
+                            deletionProblem = problems.isEmpty()
+                                    ? ""
+                                    : "the objects of " + problems.size() + " deleted topics remain: "
+                                            + problems.get(0);
+                        }));
     }
 
     /** Empty unless the last deletion of topics failed. */
@@ -118,14 +124,14 @@ final class Backups {
         String data = folder + PartitionObjects.DATA;
         return bucket.delete(folder + PartitionObjects.MANIFEST)
                 .thenCompose(deleted ->
-                        bucket.forEach(data, names -> Steps.each(names, 2, name -> bucket.delete(data + name))));
+                        bucket.forEach(data, names -> LoopFutures.each(names, 2, name -> bucket.delete(data + name))));
     }
 
     /** Only a partition that this broker still leads can have had no later records. */
     private CompletableFuture<Void> saveCoverage() {
         List<PartitionStatus> partitions = cluster.node().storage().partitions();
         return partitions.isEmpty()
-                ? Steps.done()
+                ? LoopFutures.done()
                 : cluster.currentImage().thenCompose(image -> {
                     CoverageBackup.Builder coverage = CoverageBackup.newBuilder();
                     for (PartitionStatus status : partitions) {

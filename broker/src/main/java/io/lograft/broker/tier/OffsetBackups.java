@@ -1,6 +1,6 @@
 package io.lograft.broker.tier;
 
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupOffset;
@@ -39,7 +39,7 @@ final class OffsetBackups {
 
         TopicImage before = cluster.image().topic(GroupCoordinator.TOPIC);
         if (before == null) {
-            return Steps.done();
+            return LoopFutures.done();
         }
         int shards = before.partitions().size();
         List<Integer> led = IntStream.range(0, shards)
@@ -47,14 +47,14 @@ final class OffsetBackups {
                         before.partition(shard).leader() == cluster.node().brokerId())
                 .boxed()
                 .toList();
-        return Steps.each(led, 4, shard -> requireCoordinating(shard, shards))
+        return LoopFutures.each(led, 4, shard -> requireCoordinating(shard, shards))
                 .thenCompose(nothing -> cluster.<List<GroupSummary>>askCoordinator(cluster.groups()::list))
                 .thenCompose(groups -> {
                     Map<Integer, List<GroupSummary>> names = groups.stream()
                             .collect(Collectors.groupingBy(
                                     group -> GroupCoordinator.partitionOf(group.group(), shards)));
                     written.keySet().retainAll(led);
-                    return Steps.each(
+                    return LoopFutures.each(
                             led,
                             4,
                             shard -> saveShard(
@@ -78,7 +78,7 @@ final class OffsetBackups {
 
     private CompletableFuture<Void> saveShard(int shard, int leaderEpoch, List<GroupSummary> groups) {
         OffsetsBackup.Builder backup = OffsetsBackup.newBuilder();
-        return Steps.each(
+        return LoopFutures.each(
                         groups,
                         1,
                         group -> cluster.<List<GroupOffset>>askCoordinator(
@@ -112,7 +112,7 @@ final class OffsetBackups {
                                     .partition(shard)
                                     .leaderEpoch()
                             == leaderEpoch;
-                    return leads ? write(shard, leaderEpoch, offsets, hash) : Steps.done();
+                    return leads ? write(shard, leaderEpoch, offsets, hash) : LoopFutures.done();
                 });
     }
 
@@ -121,7 +121,7 @@ final class OffsetBackups {
         Doubt known = doubts.get(shard);
         Doubt doubt = known != null && known.leaderEpoch() == leaderEpoch ? known : doubt(shard, leaderEpoch);
         if (hash.equals(written.get(shard))) {
-            return Steps.done();
+            return LoopFutures.done();
         }
         boolean settled = cluster.loop().clock().monotonicMs() >= doubt.untilMs();
         return cluster.bucket().write(FOLDER + shard, offsets).whenComplete((nothing, failure) -> {

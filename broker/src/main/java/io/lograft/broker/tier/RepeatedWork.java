@@ -1,7 +1,8 @@
 package io.lograft.broker.tier;
 
 import io.lograft.base.Clock;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.tier.RemoteSettings;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 final class RepeatedWork {
     private static final int PAUSE_TICKS = 5;
 
+    private final EventLoop loop;
     private final Clock clock;
     private final RemoteSettings settings;
     private boolean running;
@@ -20,7 +22,8 @@ final class RepeatedWork {
     private volatile String problem = "";
 
     RepeatedWork(TierCluster cluster) {
-        this.clock = cluster.loop().clock();
+        this.loop = cluster.loop();
+        this.clock = loop.clock();
         this.settings = cluster.node().storage().settings();
     }
 
@@ -36,21 +39,23 @@ final class RepeatedWork {
             return;
         }
         running = true;
-        var unused = Steps.reporting(
-                        why -> {
-                            // One failure is usual while coordinators move, for example after a restart.
-                            problem = failedBefore ? why : "";
-                            failedBefore = true;
-                        },
-                        () -> work.get().thenRun(() -> {
-                            problem = "";
-                            failedBefore = false;
-                            dueMs = nowMs + settings.uploadIntervalMs() / 2;
-                        }))
-                .thenRun(() -> {
-                    running = false;
-                    pausedUntilMs = clock.monotonicMs()
-                            + Math.min(PAUSE_TICKS * settings.tickMs(), settings.uploadIntervalMs() / 4);
-                });
+        LoopFutures.detach(
+                loop,
+                LoopFutures.reporting(
+                                why -> {
+                                    // One failure is usual while coordinators move, for example after a restart.
+                                    problem = failedBefore ? why : "";
+                                    failedBefore = true;
+                                },
+                                () -> work.get().thenRun(() -> {
+                                    problem = "";
+                                    failedBefore = false;
+                                    dueMs = nowMs + settings.uploadIntervalMs() / 2;
+                                }))
+                        .thenRun(() -> {
+                            running = false;
+                            pausedUntilMs = clock.monotonicMs()
+                                    + Math.min(PAUSE_TICKS * settings.tickMs(), settings.uploadIntervalMs() / 4);
+                        }));
     }
 }

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Parser;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.dataplane.tier.UnusableObject;
@@ -56,7 +56,7 @@ final class RestoreSource {
                         StoreMarker.parser(),
                         url + " is not the store of a Lograft cluster; give the lost cluster's remote.storage.url")
                 .exceptionally(failure -> {
-                    LograftException why = Steps.cause(failure);
+                    LograftException why = LoopFutures.expected(failure);
                     throw first
                             ? new LograftException(ErrorCode.INVALID_CONFIG, String.valueOf(why.getMessage()), why)
                             : why;
@@ -81,7 +81,7 @@ final class RestoreSource {
     private CompletableFuture<Void> readAll(String folder, Function<String, CompletableFuture<?>> read) {
         return bucket.forEach(
                 folder,
-                names -> Steps.each(
+                names -> LoopFutures.each(
                         names.stream().filter(name -> name.matches("\\d+")).toList(),
                         16,
                         name -> read.apply(folder + name)));
@@ -97,7 +97,7 @@ final class RestoreSource {
         return bucket.read(key, parser)
                 .thenApply(found -> found.map(Bucket.Stored::value))
                 .exceptionally(failure -> {
-                    LograftException why = Steps.cause(failure);
+                    LograftException why = LoopFutures.expected(failure);
                     throw UnusableObject.caused(why)
                             ? new LograftException(ErrorCode.INVALID_REQUEST, why.getMessage() + advice, why)
                             : why;

@@ -3,9 +3,9 @@ package io.lograft.broker.tier;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.dataplane.tier.Inspection;
 import io.lograft.dataplane.tier.PartitionObjects;
@@ -97,7 +97,7 @@ final class RestoreStep {
 
     private CompletableFuture<RestoreResponse> start(boolean first) {
         response.setMetadataAtMs(source.metadata().getTakenAtMs());
-        then(first ? Steps.of(this::begin) : Steps.done());
+        then(first ? LoopFutures.attempt(this::begin) : LoopFutures.done());
         return result;
     }
 
@@ -110,7 +110,7 @@ final class RestoreStep {
                 .thenAccept(image -> TierChanges.validate(image, source.storeId(), metadata))
                 .thenRun(this::checkConnectorOffsets);
         return dryRun
-                ? Steps.reporting(response::setObstacle, () -> valid)
+                ? LoopFutures.reporting(response::setObstacle, () -> valid)
                 : valid.thenCompose(nothing -> cluster.change(change().setBeginRestore(true)));
     }
 
@@ -132,20 +132,20 @@ final class RestoreStep {
     }
 
     private void then(CompletableFuture<Void> part) {
-        var unused = part.whenCompleteAsync(
-                (nothing, failure) -> {
-                    if (failure != null) {
-                        result.completeExceptionally(failure);
-                    } else if (complete) {
+        LoopFutures.finish(
+                cluster.loop(),
+                LoopFutures.onLoop(cluster.loop(), part),
+                nothing -> {
+                    if (complete) {
                         result.complete(response.build());
                     } else if (cursor.getRecords() > 0 && cluster.loop().clock().monotonicMs() >= deadlineMs) {
                         result.complete(response.setCursor(cursor.build().toByteString())
                                 .build());
                     } else {
-                        then(Steps.of(this::next));
+                        then(LoopFutures.attempt(this::next));
                     }
                 },
-                cluster.loop());
+                result::completeExceptionally);
     }
 
     private CompletableFuture<Void> next() {
@@ -153,7 +153,7 @@ final class RestoreStep {
         if (record < metadata.getRecordsCount()) {
             response.setActivity("settings, users, ACLs and schemas");
             cursor.setRecords(record + 1);
-            return dryRun ? Steps.done() : cluster.change(change().setRestoreRecord(metadata.getRecords(record)));
+            return dryRun ? LoopFutures.done() : cluster.change(change().setRestoreRecord(metadata.getRecords(record)));
         }
         // A backup that is newer in a later step has its records elsewhere.
         cursor.setRecords(Integer.MAX_VALUE);
@@ -174,7 +174,7 @@ final class RestoreStep {
             return continuePartition(
                             new TopicIdPartition(RecordIds.topicId(topic.getTopicId()), cursor.getPartitionsCount()))
                     .exceptionally(failure -> {
-                        LograftException why = Steps.cause(failure);
+                        LograftException why = LoopFutures.expected(failure);
                         throw UnusableObject.caused(why)
                                 ? new LograftException(
                                         ErrorCode.INVALID_REQUEST,
@@ -185,7 +185,7 @@ final class RestoreStep {
                                 : why;
                     });
         }
-        return (dryRun ? Steps.done() : create(topic)).thenRun(() -> {
+        return (dryRun ? LoopFutures.done() : create(topic)).thenRun(() -> {
             report(topic, tiered);
             cursor.setAfterTopic(topic.getName()).clearTopicId().clearPartitions();
         });
@@ -204,7 +204,7 @@ final class RestoreStep {
         return own.manifest().thenCompose(copied -> {
             if (copied.isPresent()) {
                 onCopied(id, copied.get().value(), copied.get().value().getRestoredEnd());
-                return Steps.done();
+                return LoopFutures.done();
             }
             Manifest manifest = cursor.getManifest();
             return cursor.hasManifest()
@@ -224,7 +224,7 @@ final class RestoreStep {
         Manifest manifest = cursor.getManifest();
         if (cursor.getOffset() >= manifest.getEndOffset()) {
             onCopied(from.id(), manifest, manifest.getEndOffset());
-            return Steps.done();
+            return LoopFutures.done();
         }
         return new Inspection(from, manifest).presence(cursor.getOffset()).thenAccept(result -> {
             if (!result.lost().isEmpty()) {
@@ -251,7 +251,7 @@ final class RestoreStep {
         TopicRestore.Builder restore = TopicRestore.newBuilder().setTopic(topic);
         partitions.forEach(partition -> restore.addLeaderEpochs(partition.getLeaderEpoch()));
         return cluster.change(change().setRestoreTopic(restore))
-                .thenCompose(created -> Steps.each(
+                .thenCompose(created -> LoopFutures.each(
                         source.offsets(topic).entrySet(),
                         GROUPS_AT_ONCE,
                         group -> cluster.links()
@@ -277,7 +277,8 @@ final class RestoreStep {
                                             ErrorCode.NOT_READY,
                                             "the offsets of group " + Values.shown(group.getKey())
                                                     + " were not stored: "
-                                                    + Steps.cause(failure).getMessage(),
+                                                    + LoopFutures.expected(failure)
+                                                            .getMessage(),
                                             failure);
                                 })));
     }
@@ -305,13 +306,14 @@ final class RestoreStep {
     private CompletableFuture<Void> end() {
         if (dryRun) {
             complete = true;
-            return Steps.done();
+            return LoopFutures.done();
         }
-        CompletableFuture<Void> ended =
-                TierConfigs.isRestoring(cluster.image()) ? cluster.change(change().setEndRestore(true)) : Steps.done();
+        CompletableFuture<Void> ended = TierConfigs.isRestoring(cluster.image())
+                ? cluster.change(change().setEndRestore(true))
+                : LoopFutures.done();
         return ended.thenCompose(nothing -> cluster.currentImage()).thenCompose(image -> {
             if (TierConfigs.isRestoring(image)) {
-                return Steps.done();
+                return LoopFutures.done();
             }
             long loading = image.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
@@ -319,7 +321,7 @@ final class RestoreStep {
                     .count();
             if (loading == 0) {
                 complete = true;
-                return Steps.done();
+                return LoopFutures.done();
             }
             response.setActivity("waiting for the leaders of " + loading
                     + " partitions; `lograft cluster health` shows what delays them");

@@ -2,7 +2,7 @@ package io.lograft.broker.tier;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.dataplane.tier.UnusableObject;
 import io.lograft.metadata.image.ClusterImage;
@@ -47,7 +47,7 @@ record StoreCheck(TierCluster cluster) {
     CompletableFuture<Void> requireNotBehind(Bucket bucket) {
         return storedGeneration(bucket).thenCompose(stored -> {
             return stored <= TierConfigs.generation(cluster.image())
-                    ? Steps.done()
+                    ? LoopFutures.done()
                     : cluster.currentImage().thenAccept(image -> {
                         if (stored > TierConfigs.generation(image)) {
                             throw refused(
@@ -63,7 +63,7 @@ record StoreCheck(TierCluster cluster) {
                 .thenApply(found ->
                         found.map(stored -> stored.value().getGeneration()).orElse(0L))
                 .exceptionally(failure -> {
-                    LograftException why = Steps.cause(failure);
+                    LograftException why = LoopFutures.expected(failure);
                     throw UnusableObject.caused(why)
                             ? refused(
                                     why.getMessage()

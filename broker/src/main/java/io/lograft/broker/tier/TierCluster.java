@@ -3,10 +3,10 @@ package io.lograft.broker.tier;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
-import io.lograft.broker.background.ControllerChanges;
 import io.lograft.broker.link.Links;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
@@ -52,8 +52,8 @@ record TierCluster(
     }
 
     CompletableFuture<Void> change(TierChange.Builder change) {
-        return new ControllerChanges(controller, barrier, loop())
-                .change(ControlRequest.newBuilder().setTierChange(change))
+        return new ControllerChanges(controller, barrier)
+                .change(ControlRequest.newBuilder().setTierChange(change), 10_000, loop())
                 .thenRun(() -> {});
     }
 

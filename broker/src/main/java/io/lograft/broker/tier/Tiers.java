@@ -1,15 +1,13 @@
 package io.lograft.broker.tier;
 
-import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.link.Links;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
-import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.group.GroupCoordinator;
@@ -144,15 +142,15 @@ public final class Tiers {
 
     private CompletableFuture<Void> check(TierCluster own) {
         if (!storeId.isEmpty() || !own.node().storage().isConfigured()) {
-            return Steps.done();
+            return LoopFutures.done();
         }
-        return Steps.of(() -> new StoreCheck(own).run())
+        return LoopFutures.attempt(() -> new StoreCheck(own).run())
                 .thenAccept(id -> {
                     storeId = id;
                     LOG.info("Tiered storage is at {}.", own.node().url());
                 })
                 .exceptionally(failure -> {
-                    LograftException why = Steps.cause(failure);
+                    LograftException why = LoopFutures.expected(failure);
                     if (why.code() == ErrorCode.NO_CONTROLLER) {
                         // This says nothing about the store, so nothing is published until the check is repeated.
                         throw why;
@@ -165,7 +163,7 @@ public final class Tiers {
     private CompletableFuture<Void> publish(TierCluster own) {
         int broker = own.node().brokerId();
         return storeId.equals(TierConfigs.storeId(own.image(), broker))
-                ? Steps.done()
+                ? LoopFutures.done()
                 : own.change(TierChange.newBuilder().setStoreId(storeId).setBindStore(broker));
     }
 
@@ -213,36 +211,24 @@ public final class Tiers {
     }
 
     public List<Call<?, ?>> calls() {
-        return List.of(new Call<>(
+        return List.of(Call.async(
                 Rpc.RESTORE,
                 RequestKind.RESTORE,
                 message -> Resource.cluster(),
-                RestoreResponse::getError,
-                (message, request, reply) -> restore(message, reply)));
+                RestoreResponse.getDefaultInstance(),
+                (message, request) -> restore(message)));
     }
 
-    private void restore(RestoreRequest request, CallReply<RestoreResponse> reply) {
+    private CompletableFuture<RestoreResponse> restore(RestoreRequest request) {
         TierCluster own = cluster;
         if (own == null || !restores.tryAcquire()) {
-            reply.fail(
+            throw new LograftException(
                     ErrorCode.NOT_READY,
                     own == null
                             ? "the node is starting; retry"
                             : "the node is serving " + RESTORES_MAX + " restores; retry");
-            return;
         }
-        own.loop().execute(() -> {
-            var unused = Steps.of(() -> RestoreStep.run(own, request))
-                    .exceptionally(failure -> {
-                        LograftException why = Steps.cause(failure);
-                        return RestoreResponse.newBuilder()
-                                .setError(Messages.error(why.code(), String.valueOf(why.getMessage())))
-                                .build();
-                    })
-                    .thenAccept(response -> {
-                        restores.release();
-                        reply.reply(response);
-                    });
-        });
+        return LoopFutures.on(own.loop(), () -> RestoreStep.run(own, request))
+                .whenComplete((response, failure) -> restores.release());
     }
 }

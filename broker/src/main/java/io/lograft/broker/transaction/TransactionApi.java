@@ -6,8 +6,10 @@ import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
-import io.lograft.base.Net;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.coordinator.Coordinators;
+import io.lograft.broker.coordinator.LocalSteps;
+import io.lograft.broker.coordinator.StepTarget;
 import io.lograft.broker.group.GroupMessages;
 import io.lograft.broker.metadata.ImageHints;
 import io.lograft.broker.metadata.InternalTopicCreation;
@@ -59,7 +61,8 @@ public final class TransactionApi {
     /** What Kafka's protocol allows. */
     private static final int GROUP_BYTES_MAX = Short.MAX_VALUE;
 
-    private final LocalSteps local;
+    private final DataPlane dataPlane;
+    private final MetadataView view;
     private final InternalTopicCreation topics;
     private final TransactionTraffic traffic;
     private final ImageHints hints;
@@ -67,12 +70,13 @@ public final class TransactionApi {
     public TransactionApi(
             DataPlane dataPlane,
             MetadataView view,
-            Net net,
+            Coordinators coordinators,
             InternalTopicCreation topics,
             InitProducerService producerIds) {
-        this.local = new LocalSteps(dataPlane, view);
+        this.dataPlane = dataPlane;
+        this.view = view;
         this.topics = topics;
-        this.traffic = new TransactionTraffic(local, net, topics, producerIds);
+        this.traffic = new TransactionTraffic(view, coordinators, producerIds);
         this.hints = new ImageHints(view::image);
     }
 
@@ -82,7 +86,7 @@ public final class TransactionApi {
 
     /** The rows of the table of calls. {@code planner} runs scans. */
     public List<Call<?, ?>> calls(EventLoop planner) {
-        TransactionQueries queries = new TransactionQueries(local.dataPlane(), local.view(), planner);
+        TransactionQueries queries = new TransactionQueries(dataPlane, view, planner);
         return List.of(
                 call(
                         Rpc.INIT_TRANSACTIONS,
@@ -199,7 +203,7 @@ public final class TransactionApi {
                     "the request has " + message.getGroupsCount() + " groups; send at most "
                             + TransactionLimits.PARTICIPANTS + ", of at most " + GROUP_BYTES_MAX + " bytes");
         }
-        LocalSteps.checkPartitions(local.view().image(), message, ErrorCode.UNKNOWN_PARTITION);
+        LocalSteps.checkPartitions(view.image(), message, ErrorCode.UNKNOWN_PARTITION);
         traffic.send(step().setAdd(message).build(), request.loop(), reply);
     }
 
@@ -239,7 +243,7 @@ public final class TransactionApi {
         }
         HangingTransaction hanging = message.getHanging();
         TopicIdPartition id = Messages.partition(hanging.getTopicId(), hanging.getPartition());
-        if (id == null || local.view().image().partition(id) == null) {
+        if (id == null || view.image().partition(id) == null) {
             throw new LograftException(
                     ErrorCode.UNKNOWN_PARTITION, "the partition does not exist; copy it from DescribeProducers");
         }
@@ -267,7 +271,7 @@ public final class TransactionApi {
                                 "the id's partition of " + TransactionCoordinator.TOPIC + " has no leader; retry"));
         if (refusal != null) {
             reply.accept(refusal);
-        } else if (local.view().image().topic(TransactionCoordinator.TOPIC) == null) {
+        } else if (view.image().topic(TransactionCoordinator.TOPIC) == null) {
             topics.create(
                     TransactionCoordinator.TOPIC,
                     request.loop(),
@@ -279,7 +283,7 @@ public final class TransactionApi {
     }
 
     private LeaderHint coordinator(String id, Request request) {
-        TopicIdPartition home = StepTarget.transaction(id).find(local.view().image());
+        TopicIdPartition home = StepTarget.transaction(id).find(view.image());
         return home == null
                 ? LeaderHint.UNKNOWN
                 : hints.best(home, LeaderHint.UNKNOWN, request.caller().listener());

@@ -9,21 +9,19 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RecordingChain;
 import io.lograft.broker.request.RequestChain;
-import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.OffsetReply;
-import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.internal.v1.ShareState;
-import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.metadata.v1.FeatureLevelRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.NewPartition;
@@ -82,10 +80,10 @@ class ShareFetchTest {
             };
         }
 
-        void store(ShareState state, Consumer<TransactionResponse> reply) {
-            TransactionResponse response = claimedByAnother
-                    ? TransactionResponses.refused(ErrorCode.FENCED_LEADER_EPOCH, "")
-                    : TransactionResponse.newBuilder().setShare(state).build();
+        void store(ShareState state, Consumer<ShareStates.Reply> reply) {
+            ShareStates.Reply response = claimedByAnother
+                    ? ShareStates.Reply.refused(ErrorCode.FENCED_LEADER_EPOCH, "")
+                    : ShareStates.Reply.of(state);
             loop.schedule(replyMs, () -> reply.accept(response));
         }
     }
@@ -95,8 +93,8 @@ class ShareFetchTest {
     }
 
     private Queues queues() {
-        StepsOnly coordinator =
-                (step, on, reply) -> partition(step.getShare().getPartition()).store(step.getShare(), reply);
+        ShareStates coordinator =
+                (step, on, reply) -> partition(step.getPartition()).store(step, reply);
         RecordingChain audit = new RecordingChain(RecordingChain.denying(), Quotas.UNLIMITED);
         RequestChain chain = new RequestChain(RecordingChain.denying(), Quotas.UNLIMITED, memory, audit, audit);
         return new Queues(chain, dataPlane(), metadata(), coordinator, null);

@@ -9,11 +9,9 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
-import io.lograft.broker.transaction.StepsOnly;
-import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.proto.group.v1.ShareClaim;
-import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class StateWritesTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final EventLoop loop = new SimNode(scheduler, "node").newLoop("data");
-    private final ArrayDeque<Consumer<TransactionResponse>> unanswered = new ArrayDeque<>();
+    private final ArrayDeque<Consumer<ShareStates.Reply>> unanswered = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
     private final StateWrites writes = new StateWrites(
             leadership(),
@@ -34,7 +32,7 @@ class StateWritesTest {
             () -> {});
 
     private Leadership leadership() {
-        StepsOnly coordinator = (step, on, reply) -> unanswered.add(reply);
+        ShareStates coordinator = (step, on, reply) -> unanswered.add(reply);
         QueueNode node = new QueueNode(
                 null,
                 null,
@@ -52,7 +50,7 @@ class StateWritesTest {
         scheduler.runFor(ms + 1);
     }
 
-    private void answerAfter(long ms, TransactionResponse response) {
+    private void answerAfter(long ms, ShareStates.Reply response) {
         after(ms, () -> unanswered.remove().accept(response));
     }
 
@@ -67,30 +65,30 @@ class StateWritesTest {
 
     private void assertBothWaitForTheNextWrite() {
         assertEquals(List.of(), told);
-        answerAfter(200, TransactionResponses.DONE);
+        answerAfter(200, ShareStates.Reply.of(null));
         assertEquals(List.of("acknowledgement true", "delivery true"), told);
     }
 
     @Test
     void onlyADeliveryUsesTheLeaseOfTheWriteInFlight() {
         waitBehindAWrite();
-        answerAfter(80, TransactionResponses.DONE);
+        answerAfter(80, ShareStates.Reply.of(null));
         assertEquals(List.of("delivery true"), told);
-        answerAfter(80, TransactionResponses.DONE);
+        answerAfter(80, ShareStates.Reply.of(null));
         assertEquals(List.of("delivery true", "acknowledgement true"), told);
     }
 
     @Test
     void aSlowWriteGivesNoLease() {
         waitBehindAWrite();
-        answerAfter(100, TransactionResponses.DONE);
+        answerAfter(100, ShareStates.Reply.of(null));
         assertBothWaitForTheNextWrite();
     }
 
     @Test
     void aFailedWriteGivesNoLease() {
         waitBehindAWrite();
-        answerAfter(10, TransactionResponses.refused(ErrorCode.UNKNOWN_OUTCOME, "no response"));
+        answerAfter(10, ShareStates.Reply.refused(ErrorCode.UNKNOWN_OUTCOME, "no response"));
         assertBothWaitForTheNextWrite();
     }
 
@@ -98,16 +96,16 @@ class StateWritesTest {
     void aWriteFromBeforeARecheckGivesNoLease() {
         waitBehindAWrite();
         after(0, writes::recheck);
-        answerAfter(10, TransactionResponses.DONE);
+        answerAfter(10, ShareStates.Reply.of(null));
         assertBothWaitForTheNextWrite();
     }
 
     @Test
     void aCheckOfTheClaimGivesNoLease() {
         after(0, writes::flush);
-        answerAfter(200, TransactionResponses.DONE);
+        answerAfter(200, ShareStates.Reply.of(null));
         waitBehindAWrite();
-        answerAfter(10, TransactionResponses.DONE);
+        answerAfter(10, ShareStates.Reply.of(null));
         assertBothWaitForTheNextWrite();
     }
 

@@ -7,17 +7,16 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.queue.window.StoredWindows;
 import io.lograft.broker.queue.window.Window;
-import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.internal.v1.ShareState;
-import io.lograft.proto.internal.v1.TransactionResponse;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,8 +118,7 @@ class WindowLoadTest {
     }
 
     private Window load(String log) {
-        StepsOnly coordinator = (step, on, reply) ->
-                reply.accept(TransactionResponse.newBuilder().setShare(stored).build());
+        ShareStates coordinator = (step, on, reply) -> reply.accept(ShareStates.Reply.of(stored));
         QueueNode node = new QueueNode(
                 leaderOf(log),
                 new MetadataView(loop),

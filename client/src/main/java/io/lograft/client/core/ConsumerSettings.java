@@ -1,5 +1,7 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Backoff;
+
 /**
  * A consumer's options; the API documents and validates them.
  *

@@ -1,5 +1,7 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Backoff;
+
 /**
  * How a member presents itself to its group; the API documents and validates the options.
  *

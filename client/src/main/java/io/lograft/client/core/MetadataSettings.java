@@ -1,6 +1,7 @@
 package io.lograft.client.core;
 
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import java.util.List;
 
 /**

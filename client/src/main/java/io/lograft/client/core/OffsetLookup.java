@@ -2,6 +2,7 @@ package io.lograft.client.core;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;

@@ -1,5 +1,6 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;

@@ -1,5 +1,6 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Backoff;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
 

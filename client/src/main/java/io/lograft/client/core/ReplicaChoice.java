@@ -1,5 +1,6 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.Rng;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@ package io.lograft.client.core;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.lograft.base.Backoff;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicPartition;

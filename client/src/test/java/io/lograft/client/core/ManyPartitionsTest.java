@@ -3,6 +3,7 @@ package io.lograft.client.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimScheduler;

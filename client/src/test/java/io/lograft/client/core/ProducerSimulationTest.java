@@ -3,6 +3,7 @@ package io.lograft.client.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
 import io.lograft.base.Closed;

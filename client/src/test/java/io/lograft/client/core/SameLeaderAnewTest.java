@@ -2,6 +2,7 @@ package io.lograft.client.core;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;

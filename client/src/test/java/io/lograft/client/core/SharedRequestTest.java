@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;

@@ -1,5 +1,6 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;

@@ -95,6 +95,7 @@ final class LeadingShard<I> implements Shard<I> {
             after = apply(before, decision.records(), nowMs);
         } catch (RuntimeException defect) {
             LOG.error("an operation on partition {} of an internal topic failed", partition(), defect);
+            loop.onContainedDefect(defect);
             answerLater(
                     Answer.refused(
                             ErrorCode.UNKNOWN,

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.link;
 
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
@@ -37,8 +38,7 @@ import org.apache.logging.log4j.Logger;
  */
 public final class FollowerLink {
     private static final Logger LOG = LogManager.getLogger(FollowerLink.class);
-    private static final long PAUSE_MIN_MS = 20;
-    private static final long PAUSE_MAX_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
     /** An announced message may arrive this slowly before the leader counts as silent. */
     private static final long SLOWEST_BYTES_PER_MS = 1_000;
@@ -46,7 +46,7 @@ public final class FollowerLink {
     private final ReplicaContext context;
     private final Net net;
     private final int leaderId;
-    private final Backoff backoff = new Backoff(PAUSE_MIN_MS, PAUSE_MAX_MS);
+    private int failures;
     private final List<Channel> channels = new ArrayList<>();
     private final ArrayDeque<Integer> freeNumbers = new ArrayDeque<>();
     private final ArrayDeque<Channel> offers = new ArrayDeque<>();
@@ -116,7 +116,7 @@ public final class FollowerLink {
             drop("the leader moved to " + peer.nodeAddress());
         }
         if (link == null && isWanted()) {
-            backoff.reset();
+            failures = 0;
             connect();
         }
     }
@@ -182,7 +182,7 @@ public final class FollowerLink {
 
     private void reconnectLater() {
         if (!closed && isWanted() && reconnect == null && link == null) {
-            reconnect = context.loop().schedule(backoff.next(), () -> {
+            reconnect = context.loop().schedule(BACKOFF.delayMs(++failures), () -> {
                 reconnect = null;
                 if (link == null && isWanted()) {
                     connect();
@@ -293,7 +293,7 @@ public final class FollowerLink {
 
     private void onMessage(ReplicateResponse message) {
         lastHeardMs = context.nowMs() + message.getNextMessageBytes() / SLOWEST_BYTES_PER_MS;
-        backoff.reset();
+        failures = 0;
         for (OfferAnswer answer : message.getAnswersList()) {
             Channel channel = channel(answer.getChannel());
             if (channel != null) {

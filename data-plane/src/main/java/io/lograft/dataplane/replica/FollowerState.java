@@ -1,5 +1,6 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
@@ -34,8 +35,7 @@ import org.apache.logging.log4j.Logger;
 public final class FollowerState {
     private static final Logger LOG = LogManager.getLogger(FollowerState.class);
     private static final int EPOCH_TAIL_MAX = 64;
-    private static final long PAUSE_MIN_MS = 20;
-    private static final long PAUSE_MAX_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
     private enum Step {
         UNATTACHED,
@@ -59,7 +59,7 @@ public final class FollowerState {
     private long highWatermark;
     private long caughtUpAt;
     private boolean caughtUpToLeader;
-    private long pauseMs = PAUSE_MIN_MS;
+    private int failures;
     private Timer pause;
     private Offer.Space space = Offer.Space.FREE;
 
@@ -332,7 +332,7 @@ public final class FollowerState {
             return false;
         }
         context.counters().replicatedBytes.add(bytes);
-        pauseMs = PAUSE_MIN_MS;
+        failures = 0;
         if (log.positionOffset() != positionBefore) {
             line.wantAck();
         }
@@ -376,11 +376,10 @@ public final class FollowerState {
         if (pause != null || step == Step.CLOSED) {
             return;
         }
-        pause = context.loop().schedule(pauseMs, () -> {
+        pause = context.loop().schedule(BACKOFF.delayMs(++failures), () -> {
             pause = null;
             line.wantOffer();
         });
-        pauseMs = Math.min(PAUSE_MAX_MS, pauseMs * 2);
     }
 
     private void cancelPause() {

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,7 @@ import java.util.Set;
  * flight at a time. Pure; owned by the partition's loop; time is an argument.
  */
 final class IsrTracker {
-    private static final long RETRY_MIN_MS = 50;
-    private static final long RETRY_MAX_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
     private final int leader;
     private List<Integer> committed;
@@ -28,7 +28,7 @@ final class IsrTracker {
     private List<Integer> inFlight;
     private long token;
     private long retryAtMs = Long.MIN_VALUE;
-    private long retryDelayMs = RETRY_MIN_MS;
+    private int refusals;
 
     IsrTracker(int leader, List<Integer> committed, int partitionEpoch, boolean recovering) {
         this.leader = leader;
@@ -111,8 +111,7 @@ final class IsrTracker {
             settle(proposed, newPartitionEpoch, false);
             return true;
         }
-        retryAtMs = nowMs + retryDelayMs;
-        retryDelayMs = Math.min(RETRY_MAX_MS, retryDelayMs * 2);
+        retryAtMs = nowMs + BACKOFF.delayMs(++refusals);
         return false;
     }
 
@@ -124,7 +123,7 @@ final class IsrTracker {
         mayHaveProposed = false;
         inFlight = null;
         retryAtMs = Long.MIN_VALUE;
-        retryDelayMs = RETRY_MIN_MS;
+        refusals = 0;
     }
 
     /** The first list with what only the second has; the first itself if that is nothing. */

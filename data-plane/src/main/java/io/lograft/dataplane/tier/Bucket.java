@@ -5,6 +5,7 @@ import com.google.protobuf.Parser;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.ObjectStore;
 import io.lograft.proto.tier.v1.Extent;
 import java.io.IOException;
@@ -111,7 +112,7 @@ public final class Bucket {
     /** Passes all names in the folder to the step, some at a time. */
     public CompletableFuture<Void> forEach(String folder, Function<List<String>, CompletableFuture<Void>> step) {
         AtomicReference<String> after = new AtomicReference<>("");
-        return Async.repeat(
+        return LoopFutures.repeat(
                 loop,
                 () -> list(folder, Objects.requireNonNull(after.get()), 100).thenCompose(names -> {
                     if (names.isEmpty()) {
@@ -214,7 +215,7 @@ public final class Bucket {
     }
 
     private <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
-        return Async.onLoop(loop, future);
+        return LoopFutures.onLoopUnlessDone(loop, future);
     }
 
     private <T> CompletableFuture<T> send(Executor workers, RemoteRequests.Kind kind, String key, Request<T> request) {
@@ -227,7 +228,7 @@ public final class Bucket {
     private <T> T perform(RemoteRequests.Kind kind, String key, Request<T> request) {
         String refusal = obstacle.get();
         if (!refusal.isEmpty()) {
-            throw Async.notReady(refusal);
+            throw StoreFailures.notReady(refusal);
         }
         storage.requests().onRequest(kind);
         try {

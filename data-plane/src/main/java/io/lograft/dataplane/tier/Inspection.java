@@ -1,5 +1,6 @@
 package io.lograft.dataplane.tier;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public record Inspection(PartitionObjects objects, Manifest manifest) {
             List<CompletableFuture<Boolean>> checks = IntStream.range(0, blocks.size())
                     .mapToObj(index -> index == sampled ? isIntact(blocks.get(index)) : isPresent(blocks, index))
                     .toList();
-            return Async.all(checks).thenApply(checked -> {
+            return LoopFutures.allDone(checks).thenApply(checked -> {
                 List<Extent> lost = new ArrayList<>();
                 IntStream.range(0, blocks.size())
                         .filter(index -> !checks.get(index).join())

@@ -52,7 +52,7 @@ record LocalBlocks(ReplicaLog log) {
         log.tiered().orElseThrow().findAborted(offset, end, found::complete);
         return found.thenApply(loaded -> {
             Predicate<RecordBatch> isAborted =
-                    loaded.orElseThrow(() -> Async.notReady("its aborted transactions could not be loaded"));
+                    loaded.orElseThrow(() -> StoreFailures.notReady("its aborted transactions could not be loaded"));
             IntStream.range(0, batches.size())
                     .filter(index -> isAborted.test(batches.get(index)))
                     .forEach(aborted::set);

@@ -3,6 +3,7 @@ package io.lograft.dataplane.tier;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.proto.tier.v1.Extent;
@@ -50,7 +51,7 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
         Manifest next = changed.setRevision(changed.getRevision() + 1).build();
         return bucket.replace(folder() + MANIFEST, next, version)
                 .thenApply(written -> new Bucket.Stored<>(
-                        next, written.orElseThrow(() -> Async.notReady("its manifest has just been changed"))));
+                        next, written.orElseThrow(() -> StoreFailures.notReady("its manifest has just been changed"))));
     }
 
     /** The first claim of a leader, which has seen no manifest yet. */
@@ -66,7 +67,8 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
             Optional<Bucket.Stored<Manifest>> found, int leaderEpoch, Manifest remembered) {
         Manifest before = found.map(Bucket.Stored::value).orElse(Manifest.getDefaultInstance());
         if (before.getLeaderEpoch() > leaderEpoch) {
-            throw Async.notReady("the leader of epoch " + before.getLeaderEpoch() + " has claimed its manifest");
+            throw StoreFailures.notReady(
+                    "the leader of epoch " + before.getLeaderEpoch() + " has claimed its manifest");
         }
         if (found.isPresent() && remembered.getExtentsCount() > 0 && before.getLeaderEpoch() < leaderEpoch) {
             // After the loss of the manifest, an earlier leader has written its own copy.
@@ -83,7 +85,7 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
                 return replace(remembered.toBuilder(), null);
             }
             if (uploaded) {
-                throw Async.lost("the store has its objects, but not " + folder() + MANIFEST
+                throw StoreFailures.lost("the store has its objects, but not " + folder() + MANIFEST
                         + "; bring that back, or to discard the uploaded records, delete " + key(""));
             }
             return replace(first, null);
@@ -161,7 +163,7 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
     public CompletableFuture<Long> copySome(PartitionObjects from, Manifest manifest, long offset) {
         Set<String> names = new LinkedHashSet<>();
         AtomicLong next = new AtomicLong(offset);
-        return Async.repeat(
+        return LoopFutures.repeat(
                         bucket.loop(),
                         () -> from.path(manifest.getExtentsList(), next.get()).thenApply(path -> {
                             // An object that begins earlier has been copied. No block may be skipped, because a page
@@ -177,7 +179,7 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
                                             : path.get(path.size() - 1).getEndOffset());
                             return next.get() < manifest.getEndOffset() && names.size() < COPIES_AT_ONCE;
                         }))
-                .thenCompose(listed -> Async.all(names.stream()
+                .thenCompose(listed -> LoopFutures.allDone(names.stream()
                         .map(name -> bucket.copy(from.bucket, key(name)))
                         .toList()))
                 .thenApply(copied -> next.get());
@@ -187,7 +189,7 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
         return extent.getLevel() > 0
                 ? extent.getStartOffset()
                 : ObjectName.parse(extent.getObject())
-                        .orElseThrow(() -> Async.notReady("the manifest of " + id + " is malformed"))
+                        .orElseThrow(() -> StoreFailures.notReady("the manifest of " + id + " is malformed"))
                         .startOffset();
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.tier;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class ReadAhead {
             request();
         } else if (seen++ < BLOCKS) {
             // A run that is incomplete at the limit is left for a later read.
-            Async.finish(
+            LoopFutures.finish(
                     objects.bucket().loop(),
                     objects.blockAt(manifest, offset),
                     found -> found.ifPresent(this::add),

@@ -3,6 +3,7 @@ package io.lograft.dataplane.tier;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
@@ -73,11 +74,11 @@ final class Reconciliation {
     }
 
     void start() {
-        CompletableFuture<Void> attempt = Async.pause(loop, 0)
+        CompletableFuture<Void> attempt = LoopFutures.pause(loop, 0)
                 .thenCompose(nothing -> objects.manifest())
                 .thenCompose(found -> objects.claim(found, leaderEpoch()))
                 .thenCompose(this::adopt);
-        Async.finish(
+        LoopFutures.finish(
                 loop,
                 attempt,
                 nothing -> {
@@ -134,7 +135,7 @@ final class Reconciliation {
                 .filter(transaction -> lacksMarker(transaction, manifest.getEndOffset()))
                 .toList();
         if (unended.isEmpty() || state.mirroring().mode() == Mirroring.Mode.MIRRORED) {
-            return Async.done();
+            return LoopFutures.done();
         }
         List<ByteBuffer> markers = new ArrayList<>();
         for (SpanningTransaction transaction : unended) {
@@ -167,12 +168,12 @@ final class Reconciliation {
     private CompletableFuture<Void> load(Bucket.Stored<Manifest> claimed, long startOffset) {
         Manifest manifest = claimed.value();
         AtomicLong next = new AtomicLong(manifest.getStartOffset());
-        return Async.repeat(
+        return LoopFutures.repeat(
                         loop,
                         () -> retrying(ATTEMPTS, () -> objects.blockAt(manifest, next.get()))
                                 .thenCompose(found -> {
                                     Extent extent = found.orElseThrow(
-                                            () -> Async.notReady("its manifest lacks offset " + next));
+                                            () -> StoreFailures.notReady("its manifest lacks offset " + next));
                                     return retrying(ATTEMPTS, () -> objects.fetch(extent))
                                             .thenCompose(content -> {
                                                 objects.bucket().uncache(objects.key(extent.getObject()), extent);
@@ -185,7 +186,7 @@ final class Reconciliation {
                                                         RecordBatch.of(batches).baseOffset();
                                                 boolean first = next.getAndSet(extent.getEndOffset())
                                                         == manifest.getStartOffset();
-                                                return (first ? reset(base, base) : Async.done())
+                                                return (first ? reset(base, base) : LoopFutures.done())
                                                         .thenCompose(nothing -> append(batches));
                                             })
                                             .thenApply(nothing -> next.get() < manifest.getEndOffset());
@@ -206,9 +207,11 @@ final class Reconciliation {
 
     private <T> CompletableFuture<T> retrying(int attempts, Supplier<CompletableFuture<T>> request) {
         return request.get()
-                .exceptionallyCompose(failure -> attempts == 1 || closed || UnusableObject.caused(failure)
+                .exceptionallyCompose(failure -> attempts == 1
+                                || closed
+                                || UnusableObject.caused(LoopFutures.expected(failure))
                         ? CompletableFuture.failedFuture(failure)
-                        : Async.pause(
+                        : LoopFutures.pause(
                                         loop,
                                         objects.bucket().storage().settings().tickMs())
                                 .thenCompose(nothing -> retrying(attempts - 1, request)));
@@ -235,17 +238,17 @@ final class Reconciliation {
     }
 
     private CompletableFuture<Void> await(BooleanSupplier condition) {
-        return Async.repeat(loop, () -> {
+        return LoopFutures.repeat(loop, () -> {
             requireOpen();
             return condition.getAsBoolean()
                     ? CompletableFuture.completedFuture(false)
-                    : Async.pause(loop, POLL_MS).thenApply(nothing -> true);
+                    : LoopFutures.pause(loop, POLL_MS).thenApply(nothing -> true);
         });
     }
 
     private void requireOpen() {
         if (closed) {
-            throw Async.notReady("the leadership has ended");
+            throw StoreFailures.notReady("the leadership has ended");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.lograft.dataplane.tier;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.log.RemoteLog;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
@@ -154,7 +155,7 @@ final class RemoteReads implements RemoteLog {
                     }
                     Extent extent = found.get();
 
-                    return Async.onLoop(
+                    return LoopFutures.onLoopUnlessDone(
                                     loop,
                                     objects.fetch(extent)
                                             .thenApplyAsync(
@@ -198,17 +199,20 @@ final class RemoteReads implements RemoteLog {
 
     /** A failure may mean that the object was deleted, which a newer manifest shows. */
     private void finish(CompletableFuture<Runnable> answer, Consumer<String> onFailure) {
-        Async.finish(
+        LoopFutures.finish(
                 loop,
                 answer,
                 deliver -> {
                     storage.waitingReads().release();
                     deliver.run();
                 },
-                why -> Async.finish(
+                why -> LoopFutures.finish(
                         loop,
-                        Async.all(List.of(load(), Async.pause(loop, FAILURE_DELAY_MS)))
-                                .handle((loaded, failure) -> true),
+                        LoopFutures.allDone(List.of(load(), LoopFutures.pause(loop, FAILURE_DELAY_MS)))
+                                .exceptionally(failure -> {
+                                    var unused = LoopFutures.expected(failure);
+                                    return null;
+                                }),
                         over -> {
                             storage.waitingReads().release();
                             onFailure.accept(String.valueOf(why.getMessage()));
@@ -217,7 +221,7 @@ final class RemoteReads implements RemoteLog {
     }
 
     private CompletableFuture<Void> covering(long endOffset) {
-        return manifest.getEndOffset() >= endOffset && !manifest.getCompacted() ? Async.done() : load();
+        return manifest.getEndOffset() >= endOffset && !manifest.getCompacted() ? LoopFutures.done() : load();
     }
 
     private CompletableFuture<Void> load() {
@@ -230,9 +234,9 @@ final class RemoteReads implements RemoteLog {
 
     private LograftException lacks(long offset) {
         if (manifest.getRevision() == 0) {
-            return Async.notReady("its manifest is missing from the store");
+            return StoreFailures.notReady("its manifest is missing from the store");
         }
-        return Async.notReady("its manifest has the offsets " + manifest.getStartOffset() + " to "
+        return StoreFailures.notReady("its manifest has the offsets " + manifest.getStartOffset() + " to "
                 + manifest.getEndOffset() + ", and not " + offset);
     }
 }

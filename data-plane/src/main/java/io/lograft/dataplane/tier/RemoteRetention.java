@@ -1,5 +1,6 @@
 package io.lograft.dataplane.tier;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.tier.v1.Extent;
@@ -41,7 +42,7 @@ final class RemoteRetention {
         Predicate<Extent> kept = isKept(manifest, config);
         long start = Math.max(log.startOffset(), manifest.getStartOffset());
         if (head.getEndOffset() > start && kept.test(head)) {
-            return Async.done();
+            return LoopFutures.done();
         }
         return objects.first(manifest.getExtentsList(), start, kept).thenAccept(first -> {
             long keptFrom = first.map(Extent::getStartOffset).orElse(manifest.getEndOffset());

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.tier;
 
 import io.lograft.base.EventLoop;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.tier.v1.Extent;
@@ -49,8 +50,8 @@ final class Repair {
             parts.add(ByteBuffer.allocate(first.get().getPosition()));
             long heldBytes =
                     (long) storage.settings().objectBytes() + first.get().getLength();
-            return Async.onLoop(loop, storage.uploadMemory().acquire(heldBytes))
-                    .thenCompose(admitted -> Async.repeat(loop, this::addBlock))
+            return LoopFutures.onLoopUnlessDone(loop, storage.uploadMemory().acquire(heldBytes))
+                    .thenCompose(admitted -> LoopFutures.repeat(loop, this::addBlock))
                     .thenCompose(read -> objects.bucket().put(objects.key(object), parts))
                     .whenComplete((stored, failure) -> storage.uploadMemory().release(heldBytes))
                     .thenApply(stored -> true);
@@ -62,7 +63,7 @@ final class Repair {
             Extent block = found.filter(each -> each.getObject().equals(object)).orElseThrow(this::differs);
             offset = block.getStartOffset();
             List<RecordBatch> batches = new ArrayList<>();
-            return Async.repeat(loop, () -> readInto(batches, block))
+            return LoopFutures.repeat(loop, () -> readInto(batches, block))
                     .thenCompose(read -> local.abortedAmong(batches, block.getStartOffset(), block.getEndOffset()))
                     .thenApply(aborted -> {
                         List<ByteBuffer> content = new ArrayList<>(
@@ -95,6 +96,6 @@ final class Repair {
     }
 
     private RuntimeException differs() {
-        return Async.notReady("the local log no longer has the batches of " + objects.key(object));
+        return StoreFailures.notReady("the local log no longer has the batches of " + objects.key(object));
     }
 }

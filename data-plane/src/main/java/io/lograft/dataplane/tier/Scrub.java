@@ -1,6 +1,7 @@
 package io.lograft.dataplane.tier;
 
 import io.lograft.base.EventLoop;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.Tiering;
 import io.lograft.proto.tier.v1.Extent;
@@ -200,9 +201,9 @@ final class Scrub {
 
     private void run(Supplier<CompletableFuture<Void>> step) {
         running = true;
-        Async.finish(
+        LoopFutures.finish(
                 loop,
-                Async.done().thenCompose(nothing -> step.get()),
+                LoopFutures.done().thenCompose(nothing -> step.get()),
                 nothing -> {
                     running = false;
                     problem = "";
@@ -223,17 +224,17 @@ final class Scrub {
                 .presence(offset, count -> Math.floorMod(storage.random(), count))
                 .thenCompose(result -> {
                     if (own != generation) {
-                        return Async.done();
+                        return LoopFutures.done();
                     }
                     for (Extent lost : result.lost()) {
                         if (!note(lost) && isLocal(lost)) {
                             pass.offset = lost.getStartOffset(); // It continues here once repairs have made room.
-                            return Async.done();
+                            return LoopFutures.done();
                         }
                     }
                     pass.offset = result.endOffset();
                     if (pass.offset < inspected.getEndOffset()) {
-                        return Async.done();
+                        return LoopFutures.done();
                     }
                     return objects.manifest().thenAccept(found -> {
                         lacksManifest = found.isEmpty();
@@ -247,13 +248,13 @@ final class Scrub {
         int own = generation;
         return new Inspection(objects, manifest.get()).block(offset).thenCompose(result -> {
             if (own != generation) {
-                return Async.done();
+                return LoopFutures.done();
             }
             if (result.lost().isEmpty()) {
                 if (losses.values().removeIf(lost -> lost.getStartOffset() <= offset && offset < lost.getEndOffset())) {
                     recheckDueMs = Long.MIN_VALUE;
                 }
-                return Async.done();
+                return LoopFutures.done();
             }
             note(result.lost().get(0));
             fresh.remove(result.lost().get(0).getObject());
@@ -264,7 +265,7 @@ final class Scrub {
     /** A backup is rewritten as a whole instead, because compaction has changed the local batches. */
     private CompletableFuture<Void> repair(Extent lost) {
         if (lost.getLevel() > 0 || manifest.get().getCompacted() || isDeleted(lost)) {
-            return Async.done();
+            return LoopFutures.done();
         }
         return new Repair(objects, manifest.get(), log, lost).run().thenAccept(repaired -> {
             if (repaired) {

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.tier;
 
+import io.lograft.base.LoopFutures;
 import io.lograft.proto.tier.v1.Manifest;
 import java.util.List;
 import java.util.Optional;
@@ -114,10 +115,10 @@ final class Sweep {
     }
 
     private CompletableFuture<Void> deleteUnnamed(Manifest manifest, List<String> names) {
-        return Async.all(names.stream()
+        return LoopFutures.allDone(names.stream()
                 .map(name -> isNeeded(manifest, name)
                         .thenCompose(needed ->
-                                needed ? Async.done() : objects.bucket().delete(objects.key(name))))
+                                needed ? LoopFutures.done() : objects.bucket().delete(objects.key(name))))
                 .toList());
     }
 

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.tier;
 
 import io.lograft.base.EventLoop;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.dataplane.api.PartitionState;
@@ -205,9 +206,9 @@ final class TierLeader {
             return;
         }
         running = true;
-        Async.finish(
+        LoopFutures.finish(
                 loop,
-                Async.done().thenCompose(nothing -> version == null || scrub.lacksManifest() ? claim() : step()),
+                LoopFutures.done().thenCompose(nothing -> version == null || scrub.lacksManifest() ? claim() : step()),
                 more -> {
                     running = false;
                     problem = mode() == Tiering.Mode.DELETE ? "" : problem;
@@ -262,7 +263,7 @@ final class TierLeader {
 
     private void take(Bucket.Stored<Manifest> stored) {
         if (closed) {
-            throw Async.notReady("the leadership has ended");
+            throw StoreFailures.notReady("the leadership has ended");
         }
         manifest = stored.value();
         version = stored.version();
@@ -285,7 +286,9 @@ final class TierLeader {
         }
         requireContinuity();
         // Retention may need a lost page of a backup that is about to be rewritten.
-        return (manifest.getCompacted() && scrub.lostObjects() > 0 ? Async.done() : retention.apply(manifest, config))
+        return (manifest.getCompacted() && scrub.lostObjects() > 0
+                        ? LoopFutures.done()
+                        : retention.apply(manifest, config))
                 .thenCompose(nothing -> closed ? CompletableFuture.completedFuture(false) : update())
                 .thenCompose(more -> sweep.step(manifest).thenApply(moreToDelete -> {
                     problem = "";
@@ -298,11 +301,11 @@ final class TierLeader {
     private void requireContinuity() {
         long uploaded = Math.max(manifest.getEndOffset(), log.startOffset());
         if (log.hasEvicted() && (manifest.getExtentsCount() == 0 || uploaded < log.localStartOffset())) {
-            throw Async.lost("the store lacks its offsets " + uploaded + " to " + (log.localStartOffset() - 1)
+            throw StoreFailures.lost("the store lacks its offsets " + uploaded + " to " + (log.localStartOffset() - 1)
                     + "; bring back the store's objects, or delete its records below offset " + log.localStartOffset());
         }
         if (!agrees) {
-            throw Async.notReady(
+            throw StoreFailures.notReady(
                     "the store has another log than the leader up to offset " + manifest.getEndOffset()
                             + "; to replace it, set remote.storage.enable=false and remote.log.delete.on.disable=true, and later enable it again");
         }
@@ -327,7 +330,7 @@ final class TierLeader {
             boolean changed = draft.getStartOffset() != manifest.getStartOffset()
                     || sweep.sweptTo(manifest) != manifest.getSweptTo()
                     || !scrub.losses().equals(manifest.getLostList());
-            return (changed ? commit(draft, false) : Async.done()).thenApply(nothing -> false);
+            return (changed ? commit(draft, false) : LoopFutures.done()).thenApply(nothing -> false);
         }
         if (rewrites) {
             tiered.noteUploaded(0);

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.tier;
 
 import io.lograft.base.EventLoop;
+import io.lograft.base.LoopFutures;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.proto.batch.RecordBatch;
@@ -50,7 +51,7 @@ final class Upload {
      * @return whether it reached the last stable offset
      */
     CompletableFuture<Boolean> run(boolean toEnd) {
-        return Async.repeat(
+        return LoopFutures.repeat(
                         loop,
                         () -> uploadObject().thenCompose(started -> {
                             boolean more = reachedAtMs == 0
@@ -64,7 +65,7 @@ final class Upload {
                                 return CompletableFuture.completedFuture(true);
                             }
                             fold();
-                            return Async.all(stored)
+                            return LoopFutures.allDone(stored)
                                     .thenRun(stored::clear)
                                     .thenApply(nothing -> more && draft.getCompacted());
                         }))
@@ -84,8 +85,9 @@ final class Upload {
         long wantedBytes = Math.min(settings.objectBytes(), pendingBytes() + settings.blockBytes());
         long heldBytes = wantedBytes + Math.max(settings.blockBytes(), batchBytesMax);
         ObjectDraft object = new ObjectDraft();
-        CompletableFuture<Void> read = Async.onLoop(loop, storage.uploadMemory().acquire(heldBytes))
-                .thenCompose(admitted -> Async.repeat(
+        CompletableFuture<Void> read = LoopFutures.onLoopUnlessDone(
+                        loop, storage.uploadMemory().acquire(heldBytes))
+                .thenCompose(admitted -> LoopFutures.repeat(
                         loop,
                         () -> readBlock(object).thenApply(added -> reachedAtMs == 0 && object.bytes < wantedBytes)));
         CompletableFuture<Void> named = read.thenRun(() -> name(object));
@@ -104,7 +106,7 @@ final class Upload {
 
     private CompletableFuture<Void> store(ObjectDraft object) {
         if (object.blocks.isEmpty()) {
-            return Async.done();
+            return LoopFutures.done();
         }
         String key = objects.key(object.blocks.get(0).getObject());
         return objects.bucket().put(key, object.parts);
@@ -113,7 +115,7 @@ final class Upload {
     private CompletableFuture<Void> readBlock(ObjectDraft object) {
         long offset = draft.getEndOffset();
         if (ended.getAsBoolean() || offset < log.localStartOffset()) {
-            throw Async.notReady("its log changed during an upload");
+            throw StoreFailures.notReady("its log changed during an upload");
         }
         long stable = log.lastStableOffset(log.highWatermark());
         long nowMs = loop.clock().wallMs();
@@ -128,7 +130,7 @@ final class Upload {
                             : batches.get(batches.size() - 1).nextOffset();
                     reachedAtMs = end >= stable ? Math.max(1, stableAtMs) : 0;
                     return batches.isEmpty()
-                            ? Async.done()
+                            ? LoopFutures.done()
                             : abortedAmong(batches, offset, end)
                                     .thenAccept(aborted -> add(object, batches, aborted, nowMs));
                 });

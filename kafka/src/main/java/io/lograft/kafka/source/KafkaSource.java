@@ -2,10 +2,10 @@ package io.lograft.kafka.source;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.Source;
 import io.lograft.broker.request.Messages;
 import io.lograft.proto.v1.Acl;
@@ -281,7 +281,7 @@ public final class KafkaSource implements Source {
     @Override
     public CompletableFuture<Map<TopicPartition, Long>> sizes() {
         return describe(List.of())
-                .thenCompose(cluster -> Steps.all(cluster.brokers().stream()
+                .thenCompose(cluster -> LoopFutures.all(cluster.brokers().stream()
                         .map(broker -> brokers.ask(
                                 broker,
                                 new DescribeLogDirsRequestData().setTopics(null),

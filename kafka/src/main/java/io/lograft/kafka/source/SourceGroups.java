@@ -3,9 +3,9 @@ package io.lograft.kafka.source;
 import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.Source;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.apache.kafka.common.protocol.Errors;
 record SourceGroups(Brokers brokers) {
     /** The broker that lists a group is its coordinator. */
     CompletableFuture<List<Source.Group>> list(List<Address> addresses) {
-        return Steps.all(addresses.stream()
+        return LoopFutures.all(addresses.stream()
                         .map(broker -> brokers.ask(
                                         broker, new ListGroupsRequestData(), 2, 4, ListGroupsResponseData.class)
                                 .thenApply(response -> {
@@ -184,8 +184,8 @@ record SourceGroups(Brokers brokers) {
                             .collect(Collectors.toSet());
                 })
                 .exceptionally(failure -> {
-                    if (Steps.cause(failure).code() != ErrorCode.UNSUPPORTED_VERSION) {
-                        throw Steps.cause(failure);
+                    if (LoopFutures.expected(failure).code() != ErrorCode.UNSUPPORTED_VERSION) {
+                        throw LoopFutures.expected(failure);
                     }
                     return Set.of();
                 });

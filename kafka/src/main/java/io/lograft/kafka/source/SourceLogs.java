@@ -3,8 +3,8 @@ package io.lograft.kafka.source;
 import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.Source;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -112,7 +112,7 @@ record SourceLogs(Wire wire, Brokers brokers) {
         }
         IsolationLevel isolation =
                 bound == Source.Bound.LAST_STABLE ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
-        return Steps.all(byLeader.entrySet().stream()
+        return LoopFutures.all(byLeader.entrySet().stream()
                         .map(leader -> brokers.ask(
                                 leader.getKey(),
                                 new ListOffsetsRequestData()

@@ -267,6 +267,7 @@ public final class Controller {
                     : speculative.apply(decision.records(), ClusterImage.UNCOMMITTED, epoch);
         } catch (RuntimeException defect) {
             LOG.error("an operation of the controller failed on request {}", brief(request), defect);
+            loop.onContainedDefect(defect);
             answerLater(failing(
                     handler,
                     ErrorCode.UNKNOWN,

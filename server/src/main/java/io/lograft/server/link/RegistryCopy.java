@@ -6,8 +6,10 @@ import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Peer;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.link.CheckedSource;
 import io.lograft.broker.link.LinkedSubjects;
 import io.lograft.broker.link.SchemaCopy;
 import io.lograft.broker.request.Caller;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** Runs the copying of schemas on threads that may block, between a source's REST API and this broker's calls. */
@@ -50,7 +53,7 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
     }
 
     private CompletableFuture<?> run(Runnable work) {
-        return CompletableFuture.runAsync(work, blocking);
+        return CheckedSource.read(loop, () -> CompletableFuture.runAsync(work, blocking));
     }
 
     @Override
@@ -90,7 +93,10 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
         try {
             result.orTimeout(1, TimeUnit.MINUTES).join();
         } catch (CompletionException failure) {
-            throw failure.getCause() instanceof LograftException refused ? refused : failure;
+            throw failure.getCause() instanceof TimeoutException
+                    ? new LograftException(
+                            ErrorCode.TIMED_OUT, "this cluster's schema registry did not respond within a minute")
+                    : LoopFutures.expected(failure);
         }
     }
 }

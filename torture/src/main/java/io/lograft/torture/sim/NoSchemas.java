@@ -1,6 +1,6 @@
 package io.lograft.torture.sim;
 
-import io.lograft.broker.background.Steps;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.link.LinkedSubjects;
 import io.lograft.broker.link.SchemaCopy;
 import java.util.Map;
@@ -13,17 +13,17 @@ import org.jspecify.annotations.NullMarked;
 final class NoSchemas implements SchemaCopy {
     @Override
     public CompletableFuture<?> check(Map<String, String> sourceProperties, LinkedSubjects local) {
-        return Steps.done();
+        return LoopFutures.done();
     }
 
     @Override
     public CompletableFuture<?> complete(
             Map<String, String> sourceProperties, LinkedSubjects local, Set<String> topics) {
-        return Steps.done();
+        return LoopFutures.done();
     }
 
     @Override
     public Rounds rounds() {
-        return (sourceProperties, local) -> Steps.done();
+        return (sourceProperties, local) -> LoopFutures.done();
     }
 }

@@ -1,11 +1,11 @@
 package io.lograft.torture.sim;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.Net;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.client.core.AdminCalls;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.ConsumerSettings;

@@ -1,6 +1,7 @@
 package io.lograft.client.core.queue;
 
 import io.lograft.base.Address;
+import io.lograft.base.Backoff;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -9,7 +10,6 @@ import io.lograft.base.Net;
 import io.lograft.base.Rng;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicId;
-import io.lograft.client.core.Backoff;
 import io.lograft.client.core.BrokerView;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.ClusterView;

@@ -1,4 +1,4 @@
-package io.lograft.broker.transaction;
+package io.lograft.broker.coordinator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -18,6 +18,7 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.dataplane.DataPlane;
@@ -129,7 +130,7 @@ final class StepRouterTest {
                 loop,
                 new LocalSteps(dataPlane, view),
                 coordinator,
-                new InternalTopicCreation(controller, new Barrier(controller, view), List::of));
+                new InternalTopicCreation(new ControllerChanges(controller, new Barrier(controller, view)), List::of));
     }
 
     /** Refuses every other method. */

@@ -1,4 +1,4 @@
-package io.lograft.broker.transaction;
+package io.lograft.broker.coordinator;
 
 import io.lograft.base.Closed;
 import io.lograft.base.EventLoop;

@@ -1,4 +1,4 @@
-package io.lograft.broker.transaction;
+package io.lograft.broker.coordinator;
 
 import com.google.protobuf.Message;
 import io.lograft.base.EventLoop;

@@ -1,4 +1,4 @@
-package io.lograft.broker.transaction;
+package io.lograft.broker.coordinator;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Messages;
@@ -11,9 +11,9 @@ import io.lograft.proto.internal.v1.TransactionStep;
 import org.jspecify.annotations.Nullable;
 
 /** Where a step runs: the partition of an internal topic that holds {@code key}, or for a marker its own partition. */
-record StepTarget(
+public record StepTarget(
         String internalTopic, String key, @Nullable TopicIdPartition partition) {
-    static StepTarget of(TransactionStep step) {
+    public static StepTarget of(TransactionStep step) {
         return switch (step.getStepCase()) {
             case INIT -> transaction(step.getInit().getTransactionalId());
             case ADD -> transaction(step.getAdd().getProducer().getTransactionalId());
@@ -39,13 +39,12 @@ record StepTarget(
         };
     }
 
-    static StepTarget transaction(String id) {
+    public static StepTarget transaction(String id) {
         return new StepTarget(TransactionCoordinator.TOPIC, id, null);
     }
 
     /** Null if the partition does not exist. */
-    @Nullable
-    TopicIdPartition find(ClusterImage image) {
+    public @Nullable TopicIdPartition find(ClusterImage image) {
         if (partition != null) {
             return image.partition(partition) == null ? null : partition;
         }

@@ -1,4 +1,4 @@
-package io.lograft.broker.transaction;
+package io.lograft.broker.coordinator;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
@@ -21,7 +21,7 @@ import io.lograft.proto.v1.AddToTransactionRequest;
 import java.util.function.Consumer;
 
 /** Runs the steps whose partition this node leads. Thread-safe; answers on any loop. */
-record LocalSteps(DataPlane dataPlane, MetadataView view) {
+public record LocalSteps(DataPlane dataPlane, MetadataView view) {
     int brokerId() {
         return dataPlane.transactions().brokerId();
     }
@@ -87,7 +87,7 @@ record LocalSteps(DataPlane dataPlane, MetadataView view) {
     }
 
     /** Throws {@link LograftException} unless a transaction can write to all the partitions. */
-    static void checkPartitions(ClusterImage image, AddToTransactionRequest request, ErrorCode ifMissing) {
+    public static void checkPartitions(ClusterImage image, AddToTransactionRequest request, ErrorCode ifMissing) {
         for (TopicIdPartition id : GroupMessages.partitions(request.getPartitionsList())) {
             if (image.partition(id) == null) {
                 throw new LograftException(

@@ -29,6 +29,11 @@
     <module>kafka</module>
     <module>gateway</module>
     <module>diagnostics</module>
+    <module>features/api</module>
+    <module>features/queues</module>
+    <module>features/links</module>
+    <module>features/tiering</module>
+    <module>features/registry</module>
     <module>console</module>
     <module>server</module>
     <module>junit</module>
@@ -322,12 +327,43 @@
       </dependency>
       <dependency>
         <groupId>io.lograft</groupId>
+        <artifactId>lograft-broker</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
         <artifactId>lograft-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.lograft</groupId>
         <artifactId>lograft-diagnostics</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-feature-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-feature-queues</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-feature-links</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-feature-tiering</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-feature-registry</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

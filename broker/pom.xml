@@ -15,10 +15,6 @@
   <dependencies>
     <dependency>
       <groupId>io.lograft</groupId>
-      <artifactId>lograft-schema</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.lograft</groupId>
       <artifactId>lograft-data-plane</artifactId>
     </dependency>
     <dependency>
@@ -32,4 +28,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -25,12 +25,30 @@
           <groupId>io.lograft</groupId>
           <artifactId>lograft-kafka</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>io.lograft</groupId>
+          <artifactId>lograft-feature-queues</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.lograft</groupId>
+          <artifactId>lograft-feature-links</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
       <!-- Bundled, see below. -->
       <groupId>io.lograft</groupId>
       <artifactId>lograft-kafka</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-queues</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-links</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -62,12 +80,14 @@
               <artifactSet>
                 <includes>
                   <include>io.lograft:lograft-kafka</include>
+                  <include>io.lograft:lograft-feature-queues</include>
+                  <include>io.lograft:lograft-feature-links</include>
                   <include>org.apache.kafka:kafka-clients</include>
                 </includes>
               </artifactSet>
               <filters>
                 <filter>
-                  <artifact>io.lograft:lograft-kafka</artifact>
+                  <artifact>io.lograft:*</artifact>
                   <includes>
                     <include>io/**</include>
                   </includes>

@@ -33,16 +33,21 @@
       <!-- Reads private keys that are encrypted or not in PKCS#8; the distribution has it. -->
       <optional>true</optional>
     </dependency>
-    <!-- For tiered storage in S3; the distribution has them. -->
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-      <optional>true</optional>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-queues</artifactId>
     </dependency>
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-      <optional>true</optional>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-links</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-tiering</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-registry</artifactId>
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>

@@ -15,16 +15,14 @@ import io.lograft.broker.admin.PlanCalls;
 import io.lograft.broker.admin.SecurityCalls;
 import io.lograft.broker.coordinator.Coordinators;
 import io.lograft.broker.group.GroupApi;
-import io.lograft.broker.link.Links;
+import io.lograft.broker.group.OffsetReceiver;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
-import io.lograft.broker.metadata.ControllerChanges;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.metadata.TopicCreation;
 import io.lograft.broker.partition.InitProducerService;
 import io.lograft.broker.partition.PartitionApi;
-import io.lograft.broker.queue.Queues;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Quotas;
@@ -33,9 +31,7 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
-import io.lograft.broker.schema.SchemaCalls;
-import io.lograft.broker.schema.SchemaResources;
-import io.lograft.broker.tier.Tiers;
+import io.lograft.broker.request.StreamCall;
 import io.lograft.broker.transaction.TransactionApi;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
@@ -49,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,39 +57,27 @@ public final class BrokerApi {
     private final PartitionApi partitions;
     private final GroupApi groups;
     private final TransactionApi transactions;
-    private final Links links;
-    private final Tiers tiers;
-    private final Queues queues;
+    private final OffsetReceiver copiedOffsets;
+    private final List<StreamCall<?, ?>> streams;
+    private final List<BrokerExtensions.ComputedSettings> computedSettings;
     private final Barrier barrier;
     private final Coordinators coordinators;
     private final TopicCreation topicCreation;
     private final AccessChanges accessChanges;
     private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
 
-    /**
-     * Builds the table of calls.
-     *
-     * @param intake owns the block of producer IDs
-     * @param planner computes reassignment plans, which can take seconds
-     */
-    public BrokerApi(
-            RequestChain chain, DataPlane dataPlane, ClusterAccess cluster, EventLoop intake, EventLoop planner) {
-        this(chain, dataPlane, cluster, intake, planner, SchemaResources.on(planner));
-    }
-
-    public BrokerApi(
-            RequestChain chain,
-            DataPlane dataPlane,
-            ClusterAccess cluster,
-            EventLoop intake,
-            EventLoop planner,
-            SchemaResources schemaResources) {
-        this.chain = chain;
-        this.view = cluster.view();
+    /** Builds the table of calls. */
+    public BrokerApi(BrokerCore core, BrokerExtensions extensions) {
+        DataPlane dataPlane = core.dataPlane();
+        ClusterAccess cluster = core.cluster();
+        EventLoop intake = core.intake();
+        EventLoop planner = core.planner();
+        this.chain = core.chain();
+        this.view = core.view();
 
         this.groups = new GroupApi(chain, dataPlane.groups(), view);
         this.topicCreation = new TopicCreation(cluster.topicDefaults(), view);
-        this.barrier = new Barrier(cluster.controller(), view);
+        this.barrier = core.changes().barrier();
         this.accessChanges = new AccessChanges(intake);
         view.watch(accessChanges, from -> {});
         if (chain.authorizer().enforcesAcls()) {
@@ -100,13 +85,12 @@ public final class BrokerApi {
             accessChanges.watch(intake, groups::onAccessChange);
         }
         InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
-        ControllerChanges changes = new ControllerChanges(cluster.controller(), barrier);
-        InternalTopicCreation internalTopics = new InternalTopicCreation(changes, cluster.expectedBrokers());
-        this.coordinators = new Coordinators(dataPlane, view, cluster.net(), internalTopics);
+        InternalTopicCreation internalTopics = core.background().internalTopics();
+        this.coordinators = core.coordinators();
         this.transactions = new TransactionApi(dataPlane, view, coordinators, internalTopics, producerIds);
-        SchemaCalls schemas = new SchemaCalls(cluster.controller(), view, barrier, planner, schemaResources);
+
         this.partitions =
-                new PartitionApi(chain, dataPlane, view, barrier, transactions.traffic(), schemas.validation());
+                new PartitionApi(chain, dataPlane, view, barrier, transactions.traffic(), extensions.produceCheck);
         dataPlane.transactions().start(transactions.traffic(), cluster.transactionLimits());
         AdminCalls admin = new AdminCalls(
                 cluster.controller(),
@@ -116,20 +100,25 @@ public final class BrokerApi {
                 new PlanCalls(barrier, view, cluster.disks(), planner),
                 cluster.voters(),
                 () -> dataPlane.groups().kafkaTimeouts());
-        this.queues = new Queues(chain, dataPlane, view, coordinators, cluster.asNode());
-        this.links = new Links(view, cluster.net(), internalTopics, dataPlane.groups(), chain.memory());
-        this.tiers = new Tiers(view, cluster.controller(), barrier, dataPlane.groups(), links);
+        this.copiedOffsets = new OffsetReceiver(core.background(), List.copyOf(extensions.offsetFilters));
+        this.streams = List.copyOf(extensions.streams);
+        this.computedSettings = List.copyOf(extensions.computedSettings);
         Stream.of(
-                        schemas.guarding(admin.calls()),
-                        tiers.calls(),
-                        links.calls(),
+                        admin.calls(),
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
-                        schemas.calls(),
                         partitions.calls(producerIds),
-                        groups.calls(internalTopics, cluster.asNode()),
+                        groups.calls(internalTopics, extensions.shareGroups),
                         transactions.calls(planner))
                 .flatMap(List::stream)
-                .forEach(call -> calls.put(call.type(), call));
+                .forEach(this::add);
+        extensions.guards.forEach(guard -> calls.replaceAll((type, call) -> guard.apply(call)));
+        extensions.calls.forEach(this::add);
+    }
+
+    private void add(Call<?, ?> call) {
+        if (calls.put(call.type(), call) != null) {
+            throw new IllegalArgumentException(call.type().name() + " is served twice");
+        }
     }
 
     /** The calls that {@link #call} serves. */
@@ -149,22 +138,23 @@ public final class BrokerApi {
     /** Registers with the node port what other brokers call. They have run the chain themselves. */
     public void servePeers(NetServer nodePort) {
         coordinators.servePeers(nodePort);
+        copiedOffsets.servePeers(nodePort);
     }
 
     public PartitionApi partitions() {
         return partitions;
     }
 
-    public Links links() {
-        return links;
+    /** The streams that features have added. */
+    public List<StreamCall<?, ?>> featureStreams() {
+        return streams;
     }
 
-    public Tiers tiers() {
-        return tiers;
-    }
-
-    public Queues queues() {
-        return queues;
+    /** Those of the keys that features compute for the topic. The caller has been authorized to describe its settings. */
+    public Map<String, String> computedSettings(String topic, List<String> keys) {
+        Map<String, String> found = new TreeMap<>();
+        computedSettings.forEach(source -> found.putAll(source.of(view.image(), topic, keys)));
+        return found;
     }
 
     public GroupApi groups() {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.TopicId;
 import io.lograft.junit.LograftCluster;
-import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.wire.Frame;
 import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.proto.batch.BatchLayout;
@@ -24,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -138,7 +138,7 @@ class BadInputTest {
                 new RandomMessages(random, TOPIC, new Uuid(id.mostSignificantBits(), id.leastSignificantBits()));
         List<byte[]> frames = new ArrayList<>();
         List<String> unanswered = new ArrayList<>();
-        for (KafkaApi api : KafkaFrontEnd.apis().stream()
+        for (KafkaApi api : Stream.of(KafkaApi.values())
                 .sorted(Comparator.comparing(one -> one == KafkaApi.DELETE_TOPICS))
                 .toList()) {
             for (int i = 0; i < ROUNDS * (api.maxVersion() - api.minVersion() + 1); i++) {

@@ -35,8 +35,8 @@ import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.MirrorLeader;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaContext;
+import io.lograft.dataplane.replica.ReplicaExtension;
 import io.lograft.dataplane.replica.Subscription;
-import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.Marker;
@@ -130,9 +130,9 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         host(TransactionCoordinator.TOPIC, transactions);
     }
 
-    /** Before the first metadata. */
-    public void useRemoteStorage(RemoteStorage storage) {
-        replicas.forEach(loop -> loop.context().setRemoteStorage(storage));
+    /** Gives every replica these extensions, in this order. Before the first metadata. */
+    public void extendReplicas(List<ReplicaExtension.Factory> extensions) {
+        replicas.forEach(loop -> loop.context().setExtensions(extensions));
     }
 
     /** Has something live on the partitions of an internal topic, and alone write to them. Before the first metadata. */

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lograft.server.metrics.Metric;
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.server.metrics.MetricTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class MonitoringFilesTest {
     @Test
     void documentsNameWhatExists() throws IOException {
         Set<String> known = WatchedMetrics.known();
-        Arrays.stream(Metric.values()).map(Metric::fullName).forEach(known::add);
+        MetricTable.all().stream().map(MetricDefinition::fullName).forEach(known::add);
         // The table of the client's figures is held to the client by a test of its own.
         known.addAll(WatchedMetrics.in(Files.readString(ROOT.resolve("client/README.md"))));
         for (Path document : documents()) {

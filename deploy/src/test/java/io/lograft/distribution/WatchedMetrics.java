@@ -1,7 +1,8 @@
 package io.lograft.distribution;
 
-import io.lograft.server.metrics.Metric;
-import io.lograft.server.metrics.MetricKind;
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.MetricKind;
+import io.lograft.server.metrics.MetricTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class WatchedMetrics {
     /** Every series that a node may have. */
     static Set<String> known() {
         Set<String> series = new TreeSet<>();
-        for (Metric metric : Metric.values()) {
+        for (MetricDefinition metric : MetricTable.all()) {
             if (metric.kind() == MetricKind.GAUGE || metric.kind() == MetricKind.COUNTER) {
                 series.add(metric.fullName());
                 continue;

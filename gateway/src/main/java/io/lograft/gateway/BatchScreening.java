@@ -1,7 +1,7 @@
 package io.lograft.gateway;
 
 import io.lograft.base.EventLoop;
-import io.lograft.broker.schema.SchemaValidation;
+import io.lograft.broker.partition.ProduceCheck;
 import io.lograft.client.core.TopicView;
 import io.lograft.metadata.op.SchemaConfigs;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class BatchScreening {
         }
         List<CompletableFuture<Optional<SequencedPlan.Batch>>> checks = new ArrayList<>();
         for (SequencedPlan.Batch batch : batches) {
-            CompletableFuture<SchemaValidation.Verdict> verdict = new CompletableFuture<>();
+            CompletableFuture<ProduceCheck.Verdict> verdict = new CompletableFuture<>();
             schemas.check(topic.id(), batch.bytes(), loop, verdict::complete);
             checks.add(verdict.thenApply(known -> known.refusedRecords().map(refused -> batch)));
         }

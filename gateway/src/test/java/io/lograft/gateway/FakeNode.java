@@ -12,9 +12,9 @@ import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNetServer;
 import io.lograft.base.sim.SimNode;
 import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.partition.ProduceCheck;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.RequestListener;
-import io.lograft.broker.schema.SchemaValidation;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.v1.Error;
@@ -98,7 +98,7 @@ final class FakeNode implements RequestListener {
                 (request, peer, on, reply) -> reply.reply(InitProducerResponse.newBuilder()
                         .setProducerId(bench.nextProducerId())
                         .build()),
-                (topic, batch, on, then) -> then.accept(SchemaValidation.ACCEPTED),
+                (topic, batch, on, then) -> then.accept(ProduceCheck.ACCEPTED),
                 (peer, reservation, on, then) -> then.accept(bench.reserve()));
         outside.start();
     }

@@ -180,7 +180,7 @@ final class KafkaConnection implements KafkaSession {
     private Exchange parse(ByteBuffer frame) {
         short key = frame.getShort(frame.position());
         short version = frame.getShort(frame.position() + 2);
-        Route<?> route = Routes.of(key);
+        Route<?> route = frontEnd.routes().of(key);
         if (route != null && route.api().supports(version)) {
             return parse(route, version, new RequestReader(frame));
         }
@@ -193,8 +193,8 @@ final class KafkaConnection implements KafkaSession {
         KafkaRequest request = newRequest(sasl.peerFor(KafkaApi.API_VERSIONS), "", (short) 0);
         Exchange exchange =
                 new Exchange(KafkaApi.API_VERSIONS, frame.getInt(frame.position() + 4), request, EXCHANGE_BYTES);
-        exchange.handler =
-                () -> CompletableFuture.completedFuture(ApiVersionsHandler.unsupportedVersion(Routes.apis(), request));
+        exchange.handler = () -> CompletableFuture.completedFuture(
+                ApiVersionsHandler.unsupportedVersion(frontEnd.routes().apis(), request));
         return exchange;
     }
 

@@ -10,18 +10,13 @@ import io.lograft.broker.login.Logins;
 import io.lograft.broker.login.Transport;
 import io.lograft.broker.request.Listener;
 import io.lograft.kafka.wire.Frame;
-import io.lograft.kafka.wire.KafkaApi;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts the connections of Kafka clients. Thread-safe. */
-public record KafkaFrontEnd(BrokerApi broker, int nodeId, Listener listener, KafkaObserver observer)
+public record KafkaFrontEnd(BrokerApi broker, Routes routes, int nodeId, Listener listener, KafkaObserver observer)
         implements StreamAcceptor<Frame, List<ByteBuffer>> {
-    /** The APIs that are served. */
-    public static List<KafkaApi> apis() {
-        return Routes.apis();
-    }
 
     @Override
     public LinkHandler<Frame> accept(Link<List<ByteBuffer>> link, Peer peer, EventLoop loop) {

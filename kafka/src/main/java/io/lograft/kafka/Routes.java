@@ -10,39 +10,53 @@ import io.lograft.kafka.produce.ProduceRoutes;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.sasl.SaslSession;
 import io.lograft.kafka.security.SecurityRoutes;
-import io.lograft.kafka.share.ShareConnection;
 import io.lograft.kafka.transaction.TransactionRoutes;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The table of APIs. Building it loads some hundred classes, so a node does that in its warm-up. */
-final class Routes {
-    private static final Map<Short, Route<?>> BY_KEY = Stream.<List<Route<?>>>of(
-                    AdminRoutes.all(),
-                    ConfigRoutes.all(),
-                    SecurityRoutes.all(),
-                    ProduceRoutes.all(),
-                    GroupRoutes.all(),
-                    TransactionRoutes.all(),
-                    List.of(FetchSession.route()),
-                    ShareConnection.routes(),
-                    OffsetRoutes.all(),
-                    SaslSession.routes(),
-                    MetadataRoutes.all(Routes::apis))
-            .flatMap(List::stream)
-            .collect(Collectors.toUnmodifiableMap(route -> route.api().key(), route -> route));
+/** The table of APIs. It is built on first use, because that loads some hundred classes; a node does so in its warm-up. Thread-safe. */
+public final class Routes {
+    private final Supplier<List<Route<?>>> ofFeatures;
+    private volatile @Nullable Map<Short, Route<?>> byKey;
 
-    private Routes() {}
-
-    static @Nullable Route<?> of(short key) {
-        return BY_KEY.get(key);
+    public Routes(Supplier<List<Route<?>>> ofFeatures) {
+        this.ofFeatures = ofFeatures;
     }
 
-    static List<KafkaApi> apis() {
-        return BY_KEY.values().stream().map(Route::api).sorted().toList();
+    private Map<Short, Route<?>> byKey() {
+        Map<Short, Route<?>> built = byKey;
+        if (built == null) {
+            built = Stream.<List<Route<?>>>of(
+                            AdminRoutes.all(),
+                            ConfigRoutes.all(),
+                            SecurityRoutes.all(),
+                            ProduceRoutes.all(),
+                            GroupRoutes.all(),
+                            TransactionRoutes.all(),
+                            List.of(FetchSession.route()),
+                            OffsetRoutes.all(),
+                            SaslSession.routes(),
+                            MetadataRoutes.all(this::apis),
+                            ofFeatures.get())
+                    .flatMap(List::stream)
+                    .collect(Collectors.toUnmodifiableMap(route -> route.api().key(), route -> route));
+            byKey = built;
+        }
+        return built;
+    }
+
+    @Nullable
+    Route<?> of(short key) {
+        return byKey().get(key);
+    }
+
+    /** The APIs that are served. */
+    public List<KafkaApi> apis() {
+        return byKey().values().stream().map(Route::api).sorted().toList();
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class ApiTableTest {
         String text = Files.readString(page);
         String expected = text.substring(0, text.indexOf(header))
                 + header
-                + KafkaFrontEnd.apis().stream()
+                + Stream.of(KafkaApi.values())
                         .map(api -> "| " + ApiKeys.forId(api.key()).name + " | " + api.key() + " | " + api.minVersion()
                                 + " to " + api.maxVersion() + " |\n")
                         .collect(Collectors.joining());

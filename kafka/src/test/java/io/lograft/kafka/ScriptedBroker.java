@@ -8,6 +8,8 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.BrokerCore;
+import io.lograft.broker.BrokerExtensions;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.login.Logins;
@@ -86,7 +88,8 @@ public final class ScriptedBroker implements RequestListener {
         ClusterAccess cluster =
                 new ClusterAccess(view, (request, timeoutMs, on, handler) -> {}, null, null, List::of, List::of);
         frontEnd = new KafkaFrontEnd(
-                new BrokerApi(chain, dataPlane, cluster, loop, loop),
+                new BrokerApi(BrokerCore.of(chain, dataPlane, cluster, loop, loop, loop), new BrokerExtensions()),
+                new Routes(List::of),
                 1,
                 Listener.DEFAULT,
                 (api, latencyNs, error) -> {});

@@ -4,7 +4,6 @@ import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.memory.ReceiveMemory;
 import io.lograft.dataplane.DataPlane;
-import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.metrics.Metric;
@@ -57,12 +56,6 @@ final class MemoryMetrics {
         pool("gateway_fetched", gateway::fetchedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
     }
 
-    void bind(RemoteStorage remote) {
-        if (remote.isConfigured()) {
-            pool("remote", remote::usedBytes, remote.settings()::memoryBytes);
-        }
-    }
-
     private void pool(String name, ReceiveMemory pool) {
         pool(name, pool::usedBytes, pool::limitBytes);
         metrics.bindAll(
@@ -75,7 +68,6 @@ final class MemoryMetrics {
     }
 
     private void pool(String name, LongSupplier used, LongSupplier limit) {
-        metrics.bindAll(Metric.MEMORY_USED, into -> into.value((double) used.getAsLong(), name));
-        metrics.bindAll(Metric.MEMORY_LIMIT, into -> into.value((double) limit.getAsLong(), name));
+        metrics.bindPool(name, used, limit);
     }
 }

@@ -3,46 +3,35 @@ package io.lograft.server;
 import io.lograft.base.Address;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
-import io.lograft.base.Peer;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemClock;
-import io.lograft.broker.BrokerApi;
-import io.lograft.broker.link.Links;
 import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.NodeDataPlane;
-import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.log.CleanerOptions;
 import io.lograft.dataplane.log.LogStore;
-import io.lograft.diagnostics.health.TierCheck;
-import io.lograft.gateway.Gateway;
+import io.lograft.features.api.FeatureDefinition;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
-import io.lograft.proto.v1.DescribeProblemsResponse;
+import io.lograft.server.assembly.BrokerMonitoring;
+import io.lograft.server.assembly.OpenBroker;
 import io.lograft.server.console.TrafficService;
 import io.lograft.server.console.WebApplication;
+import io.lograft.server.feature.Features;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortName;
 import io.lograft.server.grpc.PortUnavailableException;
 import io.lograft.server.health.CertificateProblems;
 import io.lograft.server.health.DiskProblems;
-import io.lograft.server.health.GroupProblems;
-import io.lograft.server.health.LinkProblems;
-import io.lograft.server.health.NodeProblems;
-import io.lograft.server.health.ReplicaProblems;
 import io.lograft.server.http.HttpAnswer;
 import io.lograft.server.http.HttpEndpoint;
 import io.lograft.server.http.HttpPage;
 import io.lograft.server.http.ProcessPages;
-import io.lograft.server.lag.GroupLag;
-import io.lograft.server.lag.LagSettings;
 import io.lograft.server.limit.ClientLimits;
 import io.lograft.server.limit.ReachedLimits;
-import io.lograft.server.link.NodeLinks;
 import io.lograft.server.metrics.ReplicaMetrics;
 import io.lograft.server.metrics.TopicSettings;
-import io.lograft.server.options.GroupOptions;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.MetricsOptions;
@@ -66,7 +55,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -77,7 +66,7 @@ import org.apache.logging.log4j.Logger;
 final class Node {
     private static final Logger LOG = LogManager.getLogger(Node.class);
     private static final long PORT_DRAIN_MS = 500;
-    private static final long GATEWAY_DRAIN_MS = 500;
+
     private static final long READINESS_INTERVAL_MS = 100;
     private static final long REHEARSAL_MS = 1_000;
 
@@ -93,7 +82,7 @@ final class Node {
     private NodeStore store;
     private GrpcServer clientPort;
     private ClientServices clientServices;
-    private Links links;
+
     private boolean rehearses;
     private boolean stopped;
 
@@ -101,9 +90,11 @@ final class Node {
         this.parts = parts;
         this.readiness = new Readiness(this::obstacle);
         this.live = new LiveOptions(parts.options(), this::adjust);
-        this.applications = List.of(
-                WebApplication.console(parts.options(), parts.security()),
-                WebApplication.registry(parts.options(), parts.security()));
+        this.applications = Stream.concat(
+                        Stream.of(WebApplication.console(parts.options(), parts.security())),
+                        Features.collect(FeatureDefinition::restServices).stream()
+                                .map(service -> WebApplication.of(service, parts.options(), parts.security())))
+                .toList();
         parts.failure().thenAccept(this::fail);
     }
 
@@ -248,17 +239,17 @@ final class Node {
         broker.follow();
         recover(broker.session().incarnation());
         LogStore logs = store.logs();
-        NodeDataPlane dataPlane = broker.open(logs, store.disks(), live);
+        OpenBroker open = broker.open(logs, store.disks(), live);
+        NodeDataPlane dataPlane = open.dataPlane();
         NodeFigures figures = new NodeFigures(parts.metrics());
         figures.bind(broker, dataPlane.metrics());
         new ReplicaMetrics(dataPlane, httpLoop(), topicSettings(), broker.session()::live).bindTo(parts.metrics());
         figures.bind(dataPlane.groups());
         figures.bind(dataPlane.transactions());
         figures.bind(store);
-        watchLag(broker, dataPlane.groups());
-        BrokerApi requests = Wiring.requests(parts, broker, dataPlane);
-        figures.bind(requests.partitions().racks(), options.rack());
-        clientServices = new ClientServices(requests, parts);
+        figures.bind(open.requests().partitions().racks(), options.rack());
+
+        clientServices = new ClientServices(open, parts);
         clientPort = parts.ports().clientPort(parts.threads().data());
         clientPort.limitDescriptors(
                 () -> FileHandles.forClients(dataPlane.metrics().replicas()));
@@ -277,17 +268,7 @@ final class Node {
                 live,
                 httpLoop());
         broker.deferred().serve(Rpc.DESCRIBE_LIMITS, (request, peer, loop, reply) -> reply.reply(limits.describe()));
-        clientServices.serveGateways(broker.deferred());
-        NodeLinks.start(
-                requests,
-                dataPlane,
-                options.nodeId().value(),
-                parts.threads().links(),
-                broker.deferred(),
-                parts.metrics());
-        links = requests.links();
-        broker.tier().start(requests.tiers(), parts.threads().links(), parts.metrics());
-        serveProblems(broker, requests, limits);
+        checkHealth(open.monitoring(), limits);
         broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
         applications.forEach(application -> application.attach(clientServices.forConsole()));
         broker.deferred()
@@ -299,12 +280,12 @@ final class Node {
                                 store.disks(),
                                 parts.directories()::unusable,
                                 broker.view(),
-                                requests.tiers()::status));
-        figures.bind(parts.gateway().orElseThrow());
+                                open.monitoring()::addStorageOfFeatures));
+        figures.bind(open.gateway());
         MemoryMetrics pools = new MemoryMetrics(parts.metrics(), live);
         pools.bind(parts.memory(), List.of(clientPort, parts.nodePort()));
-        pools.bind(store, dataPlane, parts.gateway().orElseThrow());
-        pools.bind(broker.tier().storage());
+        pools.bind(store, dataPlane, open.gateway());
+
         parts.voter().ifPresent(voter -> {
             broker.onControllerGone(voter::processGone);
             voter.listenTo(broker.session());
@@ -339,26 +320,14 @@ final class Node {
         }
     }
 
-    private void serveProblems(Broker broker, BrokerApi requests, ReachedLimits limits) {
+    /** Adds the checks of what only a real node has. */
+    private void checkHealth(BrokerMonitoring monitoring, ReachedLimits limits) {
         int id = parts.options().nodeId().value();
-        EventLoop http = httpLoop();
-        NodeProblems problems = new NodeProblems(id, http);
-        problems.watch(new DiskProblems(id, store.disks(), parts.directories()::unusable));
-        problems.watch(new ReplicaProblems(
-                id, broker.view()::image, broker.losses()::elections, broker.losses()::damagedReplicas, http.clock()));
-        problems.watch(new GroupProblems(id, parts.metrics().groups()::newest, http.clock()));
-        problems.watch(new LinkProblems(requests.links()::figures, http.clock()));
-        problems.add(() -> TierCheck.findings(id, requests.tiers().status()));
-        problems.add(() -> limits.findings(id));
+        monitoring.watch(new DiskProblems(id, store.disks(), parts.directories()::unusable));
+        monitoring.add(() -> limits.findings(id));
         parts.security()
-                .ifPresent(security -> problems.add(new CertificateProblems(id, security::figures, http.clock())));
-        broker.deferred()
-                .serve(
-                        Rpc.DESCRIBE_PROBLEMS,
-                        (request, peer, loop, reply) -> http.execute(() -> {
-                            DescribeProblemsResponse described = problems.describe();
-                            loop.execute(() -> reply.reply(described));
-                        }));
+                .ifPresent(security -> monitoring.add(new CertificateProblems(
+                        id, security::figures, httpLoop().clock())));
     }
 
     /** An interrupted session has no event, and gRPC's health service pushes its status to those who watch it. */
@@ -406,17 +375,6 @@ final class Node {
     private TopicSettings topicSettings() {
         NodeOptions options = parts.options();
         return new TopicSettings(options.get(MetricsOptions.TOPICS_MAX), options.get(MetricsOptions.PARTITIONS));
-    }
-
-    private void watchLag(Broker broker, GroupCoordinator coordinator) {
-        GroupLag lag = new GroupLag(
-                coordinator,
-                broker.view()::image,
-                parts.net().clients().onBehalfOf(Peer.NODE),
-                httpLoop(),
-                () -> new LagSettings(live.get(GroupOptions.LAG_OF_PARTITIONS), live.get(GroupOptions.LAGS_MAX)),
-                parts.metrics().groups()::show);
-        lag.start();
     }
 
     private void recover(byte[] incarnation) throws NodeFailure {
@@ -495,18 +453,7 @@ final class Node {
             if (clientServices != null) {
                 publishReadiness();
             }
-            if (links != null) {
-                links.close();
-            }
-            // What callers gave this node goes on to the leaders while these move away.
-            CompletableFuture<Void> drained =
-                    parts.gateway().map(Gateway::drain).orElseGet(() -> CompletableFuture.completedFuture(null));
-            parts.broker().ifPresent(broker -> {
-                awaitDrained(drained);
-                broker.leave();
-                broker.tier().close();
-            });
-            parts.gateway().ifPresent(Gateway::close);
+            parts.broker().ifPresent(Broker::leave);
             namedPorts.forEach(Node::stopPort);
             stopPort(clientPort);
             if (store != null) {
@@ -522,19 +469,6 @@ final class Node {
             parts.locks().run();
             LOG.info("Stopped.");
             ended.complete(null);
-        }
-    }
-
-    private static void awaitDrained(CompletableFuture<Void> drained) {
-        try {
-            drained.get(GATEWAY_DRAIN_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
-            LOG.info(
-                    "Callers of Messaging still wait for responses; they will get them during the leadership transfer.");
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 

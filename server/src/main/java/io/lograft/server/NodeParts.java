@@ -1,7 +1,6 @@
 package io.lograft.server;
 
 import io.lograft.broker.memory.NodeMemory;
-import io.lograft.gateway.Gateway;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.http.HttpEndpoint;
@@ -20,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * @param security with tls.certificate
  * @param voter with the role controller
  * @param broker with the role broker
- * @param gateway with the role broker
+ *
  * @param directories claimed data directories; none without the role broker
  * @param stores opens the logs
  * @param locks gives the directories back
@@ -38,7 +37,7 @@ record NodeParts(
         Optional<NodeSecurity> security,
         Optional<Voter> voter,
         Optional<Broker> broker,
-        Optional<Gateway> gateway,
+
         DataDirectories directories,
         Stores stores,
         Runnable locks,

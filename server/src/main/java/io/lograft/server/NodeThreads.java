@@ -17,7 +17,7 @@ import io.lograft.client.grpc.NettyLoops;
  * @param controller decides, while this node is the active controller
  * @param feed encodes metadata for brokers
  * @param planner works out who should hold and lead what, when somebody asks
- * @param links runs cluster links
+ * @param background runs the work of features, such as cluster links and backups
  */
 record NodeThreads(
         NettyLoops data,
@@ -28,7 +28,7 @@ record NodeThreads(
         LoopThread controller,
         LoopThread feed,
         LoopThread planner,
-        LoopThread links) {
+        LoopThread background) {
     private static final long CLOSE_MS = 500;
 
     static NodeThreads start(int dataLoops, Clock clock, FatalHandler fatal) {
@@ -41,14 +41,14 @@ record NodeThreads(
                 new LoopThread("controller", clock, fatal),
                 new LoopThread("feed", clock, fatal),
                 new LoopThread("planner", clock, fatal),
-                new LoopThread("links", clock, fatal));
+                new LoopThread("background", clock, fatal));
     }
 
     void stop() {
         controller.closeWithin(CLOSE_MS);
         feed.closeWithin(CLOSE_MS);
         planner.closeWithin(CLOSE_MS);
-        links.closeWithin(CLOSE_MS);
+        background.closeWithin(CLOSE_MS);
         liveness.closeWithin(CLOSE_MS);
         intake.closeWithin(CLOSE_MS);
         http.close();

@@ -1,17 +1,14 @@
 package io.lograft.server;
 
 import io.lograft.base.Address;
-import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.FatalHandler;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
 import io.lograft.base.Rng;
-import io.lograft.metadata.balance.Balancer;
 import io.lograft.metadata.balance.BrokerDisks;
 import io.lograft.metadata.controller.Controller;
-import io.lograft.metadata.controller.ControllerSettings;
 import io.lograft.metadata.identity.QuorumBootstrap;
 import io.lograft.metadata.identity.QuorumIdentity;
 import io.lograft.metadata.image.ClusterImage;
@@ -21,12 +18,11 @@ import io.lograft.metadata.ratis.RaftOptions;
 import io.lograft.metadata.ratis.RatisMetadataLog;
 import io.lograft.metadata.session.BrokerSession;
 import io.lograft.metadata.session.ControllerEndpoint;
-import io.lograft.metadata.session.SessionSettings;
 import io.lograft.security.tls.NodeTls;
+import io.lograft.server.assembly.ControllerAssembly;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.logging.log4j.LogManager;
@@ -48,6 +44,7 @@ final class Voter implements QuorumBootstrap.Listener {
     private final Rng rng;
     private final FatalHandler fatal;
     private final QuorumBootstrap bootstrap;
+    private final ControllerAssembly assembly;
     private final ControllerEndpoint endpoint;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
     private volatile NodeTls tls;
@@ -57,15 +54,8 @@ final class Voter implements QuorumBootstrap.Listener {
     private volatile boolean stopped;
     private QuorumIdentity member;
 
-    Voter(
-            NodeOptions options,
-            NodeThreads threads,
-            Disk disk,
-            Net net,
-            Rng rng,
-            Clock clock,
-            SessionSettings sessions,
-            FatalHandler fatal) {
+    Voter(NodeOptions options, NodeThreads threads, Disk disk, Net net, Rng rng, FatalHandler fatal) {
+
         int self = options.nodeId().value();
         this.options = options;
         this.threads = threads;
@@ -74,7 +64,8 @@ final class Voter implements QuorumBootstrap.Listener {
         this.fatal = fatal;
         this.bootstrap = new QuorumBootstrap(
                 self, options.voters(), disk, options.metadataDir(), net, threads.controller(), rng);
-        this.endpoint = new ControllerEndpoint(self, threads.controller(), threads.feed(), clock, rng, net, sessions);
+        this.assembly = new ControllerAssembly(options, threads.controller(), threads.feed(), net, rng);
+        this.endpoint = assembly.endpoint();
     }
 
     /** Before the start. */
@@ -149,17 +140,7 @@ final class Voter implements QuorumBootstrap.Listener {
                 () -> threads.controller().execute(() -> raftStopped(identity)),
                 fatal);
         raft.useTls(tls);
-        Balancer balancer = new Balancer(threads.controller(), threads.planner(), new BrokerDisks(net));
-        Controller made = new Controller(
-                identity.nodeId(),
-                threads.controller(),
-                raft,
-                rng,
-                ControllerSettings.DEFAULTS,
-                List.of(endpoint, balancer));
-        endpoint.onImageLoaded(ClusterImage.EMPTY);
-        endpoint.attach(made);
-        balancer.attach(made);
+        Controller made = assembly.open(raft, threads.planner(), new BrokerDisks(net));
         endpoint.attach(
                 new QuorumChanges(identity.nodeId(), made, raft, threads.controller(), net, bootstrap::invitation));
         try {

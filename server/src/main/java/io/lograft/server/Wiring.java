@@ -9,27 +9,21 @@ import io.lograft.base.Rng;
 import io.lograft.base.real.RealDisk;
 import io.lograft.base.real.SystemClock;
 import io.lograft.base.real.SystemRng;
-import io.lograft.broker.BrokerApi;
-import io.lograft.broker.ClusterAccess;
-import io.lograft.broker.access.ClientQuotas;
-import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.memory.NodeMemory;
-import io.lograft.broker.request.Audit;
 import io.lograft.broker.request.Authorizer;
-import io.lograft.broker.request.RequestChain;
-import io.lograft.broker.schema.SchemaResources;
 import io.lograft.client.grpc.GrpcNet;
-import io.lograft.dataplane.DataPlane;
-import io.lograft.gateway.Gateway;
-import io.lograft.gateway.GatewaySettings;
+import io.lograft.features.api.Feature;
 import io.lograft.metadata.balance.BrokerDisks;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.session.SessionSettings;
-import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.security.ClientSecurity;
+import io.lograft.server.assembly.BrokerAssembly;
+import io.lograft.server.assembly.BrokerPlatform;
+import io.lograft.server.assembly.BrokerSettings;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.dir.DirectoryLock;
 import io.lograft.server.dir.DirectoryRefusedException;
+import io.lograft.server.feature.Features;
+import io.lograft.server.feature.RealEnvironment;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortGuard;
 import io.lograft.server.http.HttpEndpoint;
@@ -38,28 +32,19 @@ import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
-import io.lograft.server.options.ReplicationOptions;
 import io.lograft.server.options.SecurityOptions;
-import io.lograft.server.options.TopicOptions;
-import io.lograft.server.options.TransactionOptions;
 import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
-import io.lograft.server.tier.NodeTier;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Builds a node, constructor by constructor. The one place that knows which part gets which. */
+/** Gives a node its real threads, disks and networks, on which {@link BrokerAssembly} builds the broker. */
 final class Wiring {
     private Wiring() {}
 
@@ -87,24 +72,19 @@ final class Wiring {
                 threads,
                 ports.methodTable(),
                 security.map(NodeSecurity::dialling).orElse(ClientSecurity.PLAINTEXT));
-        SessionSettings sessions = sessions(options);
+
         NodeMetrics metrics = new NodeMetrics();
         metrics.bind(Metric.DISK_SYNCS, disk::syncs);
         CompletableFuture<NodeFailure> failure = new CompletableFuture<>();
-        Voter voter = options.isController()
-                ? new Voter(options, threads, disk, net.control(), rng, clock, sessions, fatal)
-                : null;
-        Broker broker = options.isBroker()
-                ? new Broker(
-                        options,
-                        threads,
-                        net,
-                        rng,
-                        sessions,
-                        directories,
-                        new NodeTier(options, rng, fatal),
-                        failure::complete)
-                : null;
+        Voter voter = options.isController() ? new Voter(options, threads, disk, net.control(), rng, fatal) : null;
+        Broker broker = null;
+        if (options.isBroker()) {
+            List<Feature> features = Features.create(
+                    new RealEnvironment(options, options.machine().heapBytes(), options.dataLoops(), rng, fatal));
+            BrokerAssembly assembly = new BrokerAssembly(
+                    BrokerSettings.of(options), platform(threads, net, rng, memory, security, metrics), features);
+            broker = new Broker(options, threads, assembly, directories, failure::complete);
+        }
         images.set(broker != null ? broker.view()::image : voter::image);
         GrpcServer nodePort = ports.nodePort(threads.data(), threads.control());
         HttpEndpoint http =
@@ -126,7 +106,6 @@ final class Wiring {
                 security,
                 Optional.ofNullable(voter),
                 Optional.ofNullable(broker),
-                Optional.ofNullable(broker).map(made -> gateway(options, net.clients(), rng, memory, metrics)),
                 directories,
                 (claimed, store) -> NodeStore.open(claimed, store, disk, clock, rng, fatal),
                 () -> giveBack(held),
@@ -144,81 +123,34 @@ final class Wiring {
         }
     }
 
-    private static Gateway gateway(NodeOptions options, GrpcNet net, Rng rng, NodeMemory memory, NodeMetrics metrics) {
-
-        GatewaySettings settings = new GatewaySettings(
-                List.of(options.nodeAddress()),
-                options.get(LimitOptions.GATEWAY_BYTES_MAX),
-                memory.subscriberResponses(),
-                (int) Math.min(
-                        RecordDecompressor.DEFAULT_LIMIT_BYTES,
-                        options.machine().heapBytes() / 8 / options.dataLoops()));
-        return new Gateway(settings, net::onBehalfOf, SecurityOptions.enforcesAcls(options), rng, metrics.requests());
-    }
-
-    /** The request layer, which exists once the logs are recovered. */
-    static BrokerApi requests(NodeParts parts, Broker broker, DataPlane dataPlane) {
-        ClientQuotas quotas =
-                new ClientQuotas(broker.view()::image, parts.threads().intake().clock());
-        parts.metrics().bindAll(Metric.QUOTA_DELAY, into -> into.value(quotas.pausedMs() / 1e3));
-        Audit changes = new ChangeLog(broker.view());
-        RequestChain chain = new RequestChain(
-                parts.security().map(NodeSecurity::authorizer).orElse(Authorizer.ALLOW_ALL),
-                quotas,
-                parts.memory(),
-                parts.security().map(security -> security.audit(changes)).orElse(changes),
-                parts.metrics().requests());
-        // If this node has both roles, the other voters are taken for brokers too, even before they have started.
-        ClusterAccess cluster = new ClusterAccess(
-                broker.view(),
-                broker.session()::control,
-                parts.net().clients(),
-                new BrokerDisks(parts.net().clients()),
-                broker::voterIds,
-                parts.options().isController() ? broker::voterIds : List::of,
-                TopicOptions.defaults(parts.options()),
-                TransactionOptions.limits(parts.options()),
-                parts.net().clients().onBehalfOf(Peer.NODE));
-        return new BrokerApi(
-                chain,
-                dataPlane,
-                cluster,
-                parts.threads().intake(),
-                parts.threads().planner(),
-                schemaResources(parts.options()));
-    }
-
-    private static SchemaResources schemaResources(NodeOptions options) {
-        int threads = Math.max(2, options.dataLoops());
-        return SchemaResources.of(
-                workers("schemas", SchemaResources.REGISTRY_THREADS),
-                workers("validation", threads),
-                threads,
-                options.machine().heapBytes());
-    }
-
-    /** Its threads end when they are idle, so it needs no shutdown. */
-    private static Executor workers(String name, int threads) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                10,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new DefaultThreadFactory(name, true));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
-    }
-
-    private static SessionSettings sessions(NodeOptions options) {
-        SessionSettings defaults = SessionSettings.DEFAULTS;
-        return new SessionSettings(
-                options.get(ReplicationOptions.SESSION_TIMEOUT),
-                options.get(ReplicationOptions.HEARTBEAT_INTERVAL),
-                defaults.probeTimeoutMs(),
-                defaults.findMs(),
-                defaults.feedBytesMax(),
-                2 * options.get(ReplicationOptions.ELECTION_TIMEOUT));
+    private static BrokerPlatform platform(
+            NodeThreads threads,
+            NodeNetworks net,
+            Rng rng,
+            NodeMemory memory,
+            Optional<NodeSecurity> security,
+            NodeMetrics metrics) {
+        GrpcNet clients = net.clients();
+        return new BrokerPlatform(
+                new BrokerPlatform.Loops(
+                        threads.data().all(),
+                        threads.intake(),
+                        threads.liveness(),
+                        threads.planner(),
+                        threads.background(),
+                        threads.http().all().get(0)),
+                new BrokerPlatform.Nets(
+                        net.control(),
+                        net.replication(),
+                        clients,
+                        clients.onBehalfOf(Peer.NODE),
+                        clients::onBehalfOf,
+                        new BrokerDisks(clients)),
+                rng,
+                memory,
+                security.map(NodeSecurity::authorizer).orElse(Authorizer.ALLOW_ALL),
+                changes -> security.map(parts -> parts.audit(changes)).orElse(changes),
+                new BrokerPlatform.Observers(metrics, metrics.requests(), metrics.kafka(), metrics.groups()::show));
     }
 
     private static DataDirectories claim(NodeOptions options, Disk disk, Rng rng, List<AutoCloseable> held)

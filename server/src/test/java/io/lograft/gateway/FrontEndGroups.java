@@ -4,6 +4,8 @@ import io.lograft.base.NetServer;
 import io.lograft.base.TopicId;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.BrokerCore;
+import io.lograft.broker.BrokerExtensions;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.memory.NodeMemory;
@@ -13,11 +15,11 @@ import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.server.FakeController;
 import io.lograft.server.FakeCoordinator;
-import io.lograft.server.TestImages;
 import io.lograft.server.bridge.DeferredServices;
 import io.lograft.server.service.FakeDataPlane;
 import io.lograft.server.service.GrpcFrontEnd;
@@ -53,7 +55,15 @@ final class FrontEndGroups implements GatewayBench.Groups {
         groupsOnly.defer(nodePort, Rpc.FIND_COORDINATOR);
         groupsOnly.defer(nodePort, Rpc.JOIN_GROUP);
         new GrpcFrontEnd(
-                        new BrokerApi(chain, new FakeDataPlane(coordinator), cluster, first.loop, first.loop),
+                        new BrokerApi(
+                                BrokerCore.of(
+                                        chain,
+                                        new FakeDataPlane(coordinator),
+                                        cluster,
+                                        first.loop,
+                                        first.loop,
+                                        first.loop),
+                                new BrokerExtensions()),
                         Listener.NODE)
                 .serveGateways(groupsOnly);
     }

@@ -3,6 +3,7 @@ package io.lograft.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.TopicId;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.PartitionChange;
 import io.lograft.proto.metadata.v1.ReplicaChange;

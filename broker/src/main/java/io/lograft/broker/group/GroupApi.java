@@ -2,7 +2,6 @@ package io.lograft.broker.group;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
-import io.lograft.base.Net;
 import io.lograft.base.Peer;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
@@ -62,10 +61,8 @@ public final class GroupApi {
     }
 
     /** The rows of the table of calls. */
-    public List<Call<?, ?>> calls(InternalTopicCreation topics, Net asNode) {
-        List<Call<?, ?>> calls = new GroupCalls(
-                        coordinator, messages, hints, chain.authorizer(), new QueueFigures(view::image, asNode))
-                .calls();
+    public List<Call<?, ?>> calls(InternalTopicCreation topics, ShareGroupDescriber shareGroups) {
+        List<Call<?, ?>> calls = new GroupCalls(coordinator, messages, hints, chain.authorizer(), shareGroups).calls();
         calls.add(new Call<>(
                 Rpc.FIND_COORDINATOR,
                 RequestKind.FIND_COORDINATOR,

@@ -47,14 +47,14 @@ final class GroupCalls {
     private final GroupMessages messages;
     private final CoordinatorHints hints;
     private final Authorizer authorizer;
-    private final QueueFigures queues;
+    private final ShareGroupDescriber queues;
 
     GroupCalls(
             GroupCoordinator coordinator,
             GroupMessages messages,
             CoordinatorHints hints,
             Authorizer authorizer,
-            QueueFigures queues) {
+            ShareGroupDescriber queues) {
         this.queues = queues;
         this.authorizer = authorizer;
         this.coordinator = coordinator;

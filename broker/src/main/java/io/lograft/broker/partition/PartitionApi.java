@@ -13,7 +13,6 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
-import io.lograft.broker.schema.SchemaValidation;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
@@ -36,7 +35,7 @@ public final class PartitionApi {
     private final ImageHints hints;
     private final TransactionPeers peers;
     private final Racks racks;
-    private final SchemaValidation schemas;
+    private final ProduceCheck produceCheck;
 
     public PartitionApi(
             RequestChain chain,
@@ -44,8 +43,8 @@ public final class PartitionApi {
             MetadataView view,
             Barrier barrier,
             TransactionPeers peers,
-            SchemaValidation schemas) {
-        this.schemas = schemas;
+            ProduceCheck produceCheck) {
+        this.produceCheck = produceCheck;
         this.view = view;
         this.barrier = barrier;
         this.peers = peers;
@@ -84,11 +83,11 @@ public final class PartitionApi {
 
     /** A queue for one stream or connection; {@code onDrained} runs on the loop when it stops waiting for memory. */
     public ProduceQueue newProduceQueue(EventLoop loop, Runnable onDrained) {
-        return new ProduceQueue(chain, dataPlane, hints, peers, schemas, loop, onDrained);
+        return new ProduceQueue(chain, dataPlane, hints, peers, produceCheck, loop, onDrained);
     }
 
-    public SchemaValidation schemas() {
-        return schemas;
+    public ProduceCheck produceCheck() {
+        return produceCheck;
     }
 
     /** Starts a fetch. The front end reports to it the bytes that it sends, and the outcome. */

@@ -6,14 +6,13 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.partition.ProduceCheck.Verdict;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
-import io.lograft.broker.schema.SchemaValidation;
-import io.lograft.broker.schema.SchemaValidation.Verdict;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.InvalidRecords;
@@ -83,7 +82,7 @@ public final class ProduceQueue {
     private final DataPlane dataPlane;
     private final ImageHints hints;
     private final TransactionPeers peers;
-    private final SchemaValidation schemas;
+    private final ProduceCheck produceCheck;
     private final EventLoop loop;
     private final Runnable onDrained;
 
@@ -112,11 +111,11 @@ public final class ProduceQueue {
             DataPlane dataPlane,
             ImageHints hints,
             TransactionPeers peers,
-            SchemaValidation schemas,
+            ProduceCheck produceCheck,
             EventLoop loop,
             Runnable onDrained) {
         this.peers = peers;
-        this.schemas = schemas;
+        this.produceCheck = produceCheck;
         this.chain = chain;
         this.dataPlane = dataPlane;
         this.hints = hints;
@@ -207,7 +206,7 @@ public final class ProduceQueue {
     private void append(Pending pending) {
         for (Charged charged : pending.batches()) {
             TopicId topic = Objects.requireNonNull(charged.batch().id()).topicId();
-            Verdict known = schemas.withoutCheck(topic);
+            Verdict known = produceCheck.withoutCheck(topic);
             if (known != null && validating.isEmpty()) {
                 produce(pending, charged, known);
                 continue;
@@ -215,7 +214,7 @@ public final class ProduceQueue {
             Validating next = new Validating(pending, charged, known);
             validating.add(next);
             if (known == null) {
-                schemas.check(topic, charged.batch().bytes(), loop, verdict -> {
+                produceCheck.check(topic, charged.batch().bytes(), loop, verdict -> {
                     next.verdict = verdict;
                     produceValidated();
                 });

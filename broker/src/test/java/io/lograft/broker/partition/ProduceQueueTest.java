@@ -11,17 +11,11 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.memory.MemoryPool;
-import io.lograft.broker.metadata.Barrier;
-import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.ImageHints;
-import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RecordingChain;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.Resource;
-import io.lograft.broker.schema.SchemaCalls;
-import io.lograft.broker.schema.SchemaResources;
-import io.lograft.broker.schema.SchemaValidation;
 import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
@@ -63,13 +57,13 @@ final class ProduceQueueTest {
             .chain;
     private final MemoryPool memory = chain.memory().produce();
     private final ProduceQueue queue = new ProduceQueue(
-            chain, dataPlane(), new ImageHints(() -> ClusterImage.EMPTY), coordinator, schemas(), loop, () -> drains++);
-
-    private SchemaValidation schemas() {
-        MetadataView view = new MetadataView(loop);
-        ControllerAccess none = (request, timeoutMs, on, handler) -> {};
-        return new SchemaCalls(none, view, new Barrier(none, view), loop, SchemaResources.on(loop)).validation();
-    }
+            chain,
+            dataPlane(),
+            new ImageHints(() -> ClusterImage.EMPTY),
+            coordinator,
+            ProduceCheck.NONE,
+            loop,
+            () -> drains++);
 
     private static final class Coordinator implements StepsOnly {
         final List<TransactionStep> steps = new ArrayList<>();

@@ -9,7 +9,7 @@ import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.compat.Programs;
 import io.lograft.junit.LograftCluster;
-import io.lograft.kafka.KafkaFrontEnd;
+import io.lograft.kafka.wire.KafkaApi;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -121,7 +122,7 @@ class DifferentialIT {
     }
 
     private static List<String> unexercised() {
-        return KafkaFrontEnd.apis().stream()
+        return Stream.of(KafkaApi.values())
                 .flatMap(api -> Pair.versions(api).stream().map(version -> api + " " + version))
                 .filter(version -> !pair.exercised.contains(version))
                 .toList();

@@ -10,7 +10,6 @@ import com.google.protobuf.TextFormat;
 import io.lograft.base.TopicId;
 import io.lograft.client.ConfigTarget;
 import io.lograft.compat.WireClient;
-import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
@@ -173,7 +172,7 @@ class AccessMatrixIT {
     Stream<DynamicTest> kafka() throws IOException {
         List<Rule> rules = Rule.read("kafka.txt");
         assertEquals(
-                KafkaFrontEnd.apis().stream().map(KafkaApi::name).collect(Collectors.toCollection(TreeSet::new)),
+                Stream.of(KafkaApi.values()).map(KafkaApi::name).collect(Collectors.toCollection(TreeSet::new)),
                 methods(rules));
         return tests(rules, new Protocol() {
             @Override

@@ -13,6 +13,7 @@ import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.tier.v1.SpanningTransaction;
 import java.nio.ByteBuffer;
 
 /**
@@ -20,7 +21,7 @@ import java.nio.ByteBuffer;
  * and its followers' acknowledgements grow. {@link LeaderAppends} holds the produces, {@link LeaderFollowers} the
  * followers and the ISR, {@link ReplicaReads} the readers. Owned by the partition's loop.
  */
-final class LeaderState {
+final class LeaderState implements ReplicaExtension.Leader {
     private final ReplicaContext context;
     private final ReplicaLog log;
     private final int leaderEpoch;
@@ -61,6 +62,11 @@ final class LeaderState {
         mirror.start();
     }
 
+    @Override
+    public boolean endIfForgotten(SpanningTransaction transaction) {
+        return mirror.endIfForgotten(transaction);
+    }
+
     MirrorLeader mirror() {
         return mirror;
     }
@@ -78,7 +84,8 @@ final class LeaderState {
     }
 
     /** Whether everything committed in earlier epochs is known to be below the high watermark. */
-    boolean isReady() {
+    @Override
+    public boolean isReady() {
         return highWatermark.offset() >= epochStart;
     }
 

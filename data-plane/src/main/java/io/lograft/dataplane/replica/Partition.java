@@ -1,6 +1,7 @@
 package io.lograft.dataplane.replica;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.dataplane.api.Acks;
@@ -8,17 +9,14 @@ import io.lograft.dataplane.api.ControllerCalls.Kind;
 import io.lograft.dataplane.api.ControllerCalls.ReplicaHealth;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription.End;
-import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
-import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.EarlyProduces.Early;
-import io.lograft.dataplane.tier.ReplicaTier;
 import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -41,7 +39,7 @@ public final class Partition implements ReplicaLog.Listener {
     private final ParkedOffers parked;
     private final EarlyProduces early;
     private final ReplicaLog log;
-    private final ReplicaTier tier;
+    private final List<ReplicaExtension> extensions;
     private ReplicaListener listener = ReplicaListener.NONE;
     private PartitionState metadata;
     private PartitionState inForce;
@@ -80,7 +78,9 @@ public final class Partition implements ReplicaLog.Listener {
         LogStore.Health health = context.store().health(first.id());
         this.mustReportGood = health == LogStore.Health.CUT || health == LogStore.Health.LOSSY;
         this.log = context.store().open(first.id(), first.topic(), first.config(), context.loop(), this);
-        this.tier = ReplicaTier.of(context.remoteStorage(), context.loop(), log);
+        this.extensions = context.extensions().stream()
+                .map(factory -> factory.attach(new CutGuard()))
+                .toList();
         this.epochOfDamage = -1;
         if (health == LogStore.Health.OFFLINE) {
             role = ReplicaState.OFFLINE;
@@ -284,7 +284,7 @@ public final class Partition implements ReplicaLog.Listener {
         parked.takeAll().forEach(waiting -> waiting.answers().refuse(code, message, metadata.leaderEpoch()));
         early.takeUpTo(Integer.MAX_VALUE).forEach(each -> each.reply().onError(code, message, context.hint(id())));
         role = ReplicaState.CLOSED;
-        tier.stop();
+        extensions.forEach(ReplicaExtension::onStopped);
         endListening();
         gauges.remove();
         if (cutting) {
@@ -374,7 +374,7 @@ public final class Partition implements ReplicaLog.Listener {
         leaveRole(ErrorCode.STORAGE_ERROR, "the leader's disk failed: " + reason + "; another replica takes over");
         role = ReplicaState.OFFLINE;
         endListening();
-        tier.stop();
+        extensions.forEach(ReplicaExtension::onStopped);
         cutting = false;
         gauges.offline();
         if (damaged) {
@@ -439,7 +439,7 @@ public final class Partition implements ReplicaLog.Listener {
         if (same) {
             if (role == ReplicaState.LEADING) {
                 leader.onMetadata(metadata);
-                tier.lead(metadata, leader::isReady, leader.mirror()::endIfForgotten);
+                extensions.forEach(extension -> extension.onLeading(metadata, leader));
             } else if (role == ReplicaState.FOLLOWING) {
                 follower.reads().onInSync(metadata.isr().contains(context.brokerId()));
             }
@@ -449,7 +449,7 @@ public final class Partition implements ReplicaLog.Listener {
                 ErrorCode.NOT_LEADER,
                 "the leadership of " + id() + " moved at leader epoch " + metadata.leaderEpoch()
                         + "; the batch may be written, an idempotent retry at the new leader is safe");
-        if (truncateToCommonEnd() || waitsForManifest(target)) {
+        if (isDelayed(target)) {
             return;
         }
         role = target;
@@ -461,42 +461,17 @@ public final class Partition implements ReplicaLog.Listener {
         parked.takeAll().forEach(waiting -> onOffer(waiting.offer(), waiting.answers()));
     }
 
-    /** A leader that may lack committed records first compares its log with tiered storage. */
-    private boolean waitsForManifest(ReplicaState target) {
-        boolean doubtful =
-                metadata.recovering() || (mustReportGood && metadata.config().flushAsync());
-        if (target != ReplicaState.LEADING || !doubtful) {
-            tier.stop();
-            return false;
+    private boolean isDelayed(ReplicaState target) {
+        boolean mayLackRecords = target == ReplicaState.LEADING
+                && (metadata.recovering()
+                        || (mustReportGood && metadata.config().flushAsync()));
+        for (ReplicaExtension extension : extensions) {
+            if (extension.delaysRole(metadata, mayLackRecords)) {
+                inForce = null;
+                return true;
+            }
         }
-        CutGuard guard = new CutGuard();
-        return tier.reconcile(metadata, guard::onCutBegins, guard::onCutDone, this::enforce);
-    }
-
-    /** After a link has adopted the partition, drops what its source never had. Whether a truncation has begun. */
-    private boolean truncateToCommonEnd() {
-        Mirroring mirroring = metadata.mirroring();
-        if (mirroring.mode() != Mirroring.Mode.MIRRORED || mirroring.sinceEpoch() == 0) {
-            return false;
-        }
-        EpochEnd before = log.endOffsetFor(mirroring.sinceEpoch() - 1);
-        if (before.epoch() < 0 || before.endOffset() <= mirroring.commonEnd()) {
-            return false;
-        }
-        LOG.warn(
-                "{}: truncating from {} to {}, where the log of its link's source differs",
-                id(),
-                log.endOffset(),
-                mirroring.commonEnd());
-        CutGuard guard = new CutGuard();
-        guard.onCutBegins();
-        inForce = null;
-        if (log.localStartOffset() > mirroring.commonEnd()) {
-            log.resetTo(mirroring.commonEnd(), guard::onCutDone);
-        } else {
-            log.truncateTo(mirroring.commonEnd(), guard::onCutDone);
-        }
-        return true;
+        return false;
     }
 
     /** A broker refuses to lead at an epoch that was assigned before it registered: its former self may have led there. */
@@ -523,7 +498,7 @@ public final class Partition implements ReplicaLog.Listener {
             onCaughtUp();
         }
         listener.onLeading();
-        tier.lead(metadata, leader::isReady, leader.mirror()::endIfForgotten);
+        extensions.forEach(extension -> extension.onLeading(metadata, leader));
     }
 
     private void follow() {
@@ -537,7 +512,7 @@ public final class Partition implements ReplicaLog.Listener {
 
     private void leaveRole(ErrorCode code, String message) {
         if (leader != null) {
-            tier.stop();
+            extensions.forEach(ReplicaExtension::onStopped);
             listener.onLeadingEnds(code, message);
             leader.close(code, message);
             leader = null;
@@ -585,7 +560,32 @@ public final class Partition implements ReplicaLog.Listener {
     }
 
     /** Holds changes of role back while the log is being cut. */
-    private final class CutGuard implements FollowerEvents {
+    private final class CutGuard implements FollowerEvents, ReplicaExtension.Replica {
+        @Override
+        public EventLoop loop() {
+            return context.loop();
+        }
+
+        @Override
+        public ReplicaLog log() {
+            return log;
+        }
+
+        @Override
+        public void onTruncationBegins() {
+            onCutBegins();
+        }
+
+        @Override
+        public void onTruncated() {
+            onCutDone();
+        }
+
+        @Override
+        public void resume() {
+            enforce();
+        }
+
         @Override
         public void onCutBegins() {
             cutting = true;

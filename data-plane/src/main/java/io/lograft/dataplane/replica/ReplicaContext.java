@@ -7,8 +7,8 @@ import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.log.LogStore;
-import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.proto.batch.BatchValidator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -30,7 +30,7 @@ public final class ReplicaContext {
 
     private final Map<Integer, LinkLiveness> followerLinks = new ConcurrentHashMap<>();
     private volatile Map<Integer, BrokerPeer> peers = Map.of();
-    private volatile RemoteStorage remoteStorage = RemoteStorage.ABSENT;
+    private volatile List<ReplicaExtension.Factory> extensions = List.of();
     private long ownBrokerEpoch = -1;
     private long lastGeneration;
     private boolean stopping;
@@ -73,13 +73,13 @@ public final class ReplicaContext {
         return followerLinks.get(brokerId);
     }
 
-    RemoteStorage remoteStorage() {
-        return remoteStorage;
+    List<ReplicaExtension.Factory> extensions() {
+        return extensions;
     }
 
     /** Before the first replica. From any thread. */
-    public void setRemoteStorage(RemoteStorage storage) {
-        remoteStorage = storage;
+    public void setExtensions(List<ReplicaExtension.Factory> factories) {
+        extensions = List.copyOf(factories);
     }
 
     public DataPlaneOptions options() {

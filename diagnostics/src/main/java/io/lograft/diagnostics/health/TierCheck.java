@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds brokers that cannot use tiered storage, and partitions whose uploads fail or are late. */
@@ -30,33 +29,6 @@ public final class TierCheck {
                                 .exceptionally(failure -> null))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(asked -> found);
-    }
-
-    /** What a broker reports of its own status. */
-    public static Stream<Finding> findings(int broker, RemoteStorageStatus status) {
-        Stream<Finding> losses = status.getPartitionsList().stream()
-                .filter(partition -> partition.getLostObjects() > 0)
-                .map(partition -> new Finding(
-                        Severity.CRITICAL,
-                        "objects-lost",
-                        "partition " + partition.getTopic() + "-" + partition.getPartition() + ": "
-                                + partition.getProblem(),
-                        "see the runbook LograftObjectsLost"));
-        RemoteStorageStatus rest = status.toBuilder()
-                .clearPartitions()
-                .addAllPartitions(status.getPartitionsList().stream()
-                        .filter(partition -> partition.getLostObjects() == 0)
-                        .toList())
-                .build();
-        return Stream.concat(
-                losses,
-                problem(rest)
-                        .map(problem -> Finding.ofFeature(
-                                Severity.DEGRADED,
-                                "tiered-storage",
-                                "broker " + broker + ": " + problem,
-                                "disks fill up until uploads work again; see `lograft topic size`"))
-                        .stream());
     }
 
     /** The first thing that is wrong, if anything is. */

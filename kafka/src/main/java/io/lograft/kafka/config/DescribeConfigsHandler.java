@@ -1,6 +1,5 @@
 package io.lograft.kafka.config;
 
-import io.lograft.broker.link.Origin;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -58,17 +57,18 @@ final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsReques
                                 .filter(entry -> entry.getIsSet() || !target.isCluster())
                                 .map(entry -> translate(entry, target, message))
                                 .toList()))
-                .thenApply(result -> withOrigin(result, keys, request))
+                .thenApply(result -> withComputedSettings(result, keys, request))
                 .thenApply(result -> charge(result, request));
     }
 
-    private static DescribeConfigsResult withOrigin(
+    private static DescribeConfigsResult withComputedSettings(
             DescribeConfigsResult result, List<String> keys, KafkaRequest request) {
         if (keys.isEmpty() || result.resourceType() != ConfigTarget.TOPIC || result.errorCode() != Errors.NONE.code()) {
             return result;
         }
         List<DescribeConfigsResourceResult> configs = new ArrayList<>(result.configs());
-        Origin.settings(request.image(), result.resourceName(), keys)
+        request.broker()
+                .computedSettings(result.resourceName(), keys)
                 .forEach((key, value) -> configs.add(new DescribeConfigsResourceResult()
                         .setName(key)
                         .setValue(value)

@@ -2,10 +2,10 @@ package io.lograft.server.console;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.features.api.RestService;
 import io.lograft.server.http.HttpApplication;
 import io.lograft.server.options.NodeOptions;
-import io.lograft.server.registry.RestCall;
-import io.lograft.server.registry.RestError;
 import io.lograft.server.security.NodeSecurity;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The console or the schema registry on a node's HTTP port. It starts its thread with its first request, so an unused one costs nothing. */
+/** The console or a feature's REST API on a node's HTTP port. It starts its thread with its first request, so an unused one costs nothing. */
 public final class WebApplication implements HttpApplication {
     /** What its routes are made of. */
     record Parts(
@@ -73,16 +73,17 @@ public final class WebApplication implements HttpApplication {
                 security);
     }
 
-    /** A schema's text doubles at worst when it is quoted. */
-    public static WebApplication registry(NodeOptions options, Optional<NodeSecurity> security) {
+    public static WebApplication of(RestService service, NodeOptions options, Optional<NodeSecurity> security) {
+        RestService.Terms terms = service.terms();
         return new WebApplication(
                 new Kind(
-                        "registry",
-                        1_024,
-                        2 << 20,
-                        request -> RestCall.isRegistry(request.uri()),
-                        RegistryRoutes::new,
-                        (reply, why) -> RegistryRoutes.fail(reply, RestError.of(ErrorCode.THROTTLED, why))),
+                        terms.id(),
+                        terms.connectionsMax(),
+                        terms.bodyBytesMax(),
+                        request -> service.takes(request.uri()),
+                        parts -> new RestRoutes(service, parts),
+                        (reply, why) ->
+                                RestRoutes.send(reply, service.failed(new LograftException(ErrorCode.THROTTLED, why)))),
                 options,
                 security);
     }

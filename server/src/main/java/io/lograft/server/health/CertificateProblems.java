@@ -3,6 +3,7 @@ package io.lograft.server.health;
 import io.lograft.base.Clock;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
+import io.lograft.features.api.monitoring.HealthCheck;
 import io.lograft.server.security.SecurityFigures;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Certificates that expire, and TLS files that the node could not load. */
-public record CertificateProblems(int broker, Supplier<SecurityFigures> figures, Clock clock)
-        implements NodeProblems.Source {
+public record CertificateProblems(int broker, Supplier<SecurityFigures> figures, Clock clock) implements HealthCheck {
     /** As in the alert LograftCertificateExpiring. */
     private static final Duration NOTICE = Duration.ofDays(14);
 

@@ -4,6 +4,7 @@ import io.lograft.dataplane.log.DiskSpace;
 import io.lograft.dataplane.log.store.DiskLogs;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
+import io.lograft.features.api.monitoring.HealthCheck;
 import io.lograft.server.dir.UnusableDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Data directories that have failed, are full, or are nearly full. Each look asks for the free space that the next one uses. */
-public final class DiskProblems implements NodeProblems.Source {
+public final class DiskProblems implements HealthCheck {
     /** As in the alert LograftDiskNearlyFull. */
     private static final double NEARLY_FULL_SHARE = 0.1;
 

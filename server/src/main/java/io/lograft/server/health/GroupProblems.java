@@ -4,6 +4,8 @@ import io.lograft.base.Clock;
 import io.lograft.base.text.Values;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
+import io.lograft.features.api.monitoring.HealthCheck;
+import io.lograft.features.api.monitoring.RecentGrowth;
 import io.lograft.proto.v1.QueuePartition;
 import io.lograft.server.lag.GroupFigures;
 import java.util.ArrayList;
@@ -12,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The groups and queues of this coordinator that lose records, or cannot finish them. */
-public final class GroupProblems implements NodeProblems.Source {
+public final class GroupProblems implements HealthCheck {
     /** As in the alert LograftQueueRecordsWaiting. */
     private static final long WAITING_MS_MAX = 300_000;
 

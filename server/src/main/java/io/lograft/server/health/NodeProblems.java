@@ -2,6 +2,7 @@ package io.lograft.server.health;
 
 import io.lograft.base.EventLoop;
 import io.lograft.diagnostics.health.Finding;
+import io.lograft.features.api.monitoring.HealthCheck;
 import io.lograft.proto.v1.DescribeProblemsResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,38 +10,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Asks the parts of a broker for their problems. Sources run on its loop. */
 public final class NodeProblems {
     private static final long LOOK_INTERVAL_MS = 10_000;
     private static final int PER_KIND_MAX = 5;
 
-    /** One part of the node. */
-    public interface Source {
-        Stream<Finding> look();
-    }
-
     private final int broker;
     private final EventLoop loop;
-    private final List<Source> sources = new CopyOnWriteArrayList<>();
+    private final List<HealthCheck> sources = new CopyOnWriteArrayList<>();
 
     public NodeProblems(int broker, EventLoop loop) {
         this.broker = broker;
         this.loop = loop;
     }
 
-    public void add(Source source) {
+    public void add(HealthCheck source) {
         sources.add(source);
     }
 
     /** For a source that remembers what it has seen, and so must also look while nobody asks. */
-    public void watch(Source source) {
+    public void watch(HealthCheck source) {
         add(source);
         loop.execute(() -> keepLooking(source));
     }
 
-    private void keepLooking(Source source) {
+    private void keepLooking(HealthCheck source) {
         source.look().forEach(ignored -> {});
         loop.schedule(LOOK_INTERVAL_MS, () -> keepLooking(source));
     }
@@ -48,7 +43,7 @@ public final class NodeProblems {
     /** On the loop. Beyond a few findings of a kind, one more says how many are left out. */
     public DescribeProblemsResponse describe() {
         Map<String, List<Finding>> byKind = sources.stream()
-                .flatMap(Source::look)
+                .flatMap(HealthCheck::look)
                 .collect(Collectors.groupingBy(Finding::kind, LinkedHashMap::new, Collectors.toList()));
         List<Finding> shown = new ArrayList<>();
         for (List<Finding> all : byKind.values()) {

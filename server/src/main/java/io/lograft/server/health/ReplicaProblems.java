@@ -3,6 +3,8 @@ package io.lograft.server.health;
 import io.lograft.base.Clock;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
+import io.lograft.features.api.monitoring.HealthCheck;
+import io.lograft.features.api.monitoring.RecentGrowth;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
@@ -14,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Partitions that were assigned fewer replicas than their data asks for, damaged replicas, and elections that may have lost records. */
-public final class ReplicaProblems implements NodeProblems.Source {
+public final class ReplicaProblems implements HealthCheck {
     private final int broker;
     private final Supplier<ClusterImage> image;
     private final LongSupplier lossyElections;

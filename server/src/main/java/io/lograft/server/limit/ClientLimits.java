@@ -4,6 +4,7 @@ import static io.lograft.server.limit.ReachedLimits.grows;
 
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.DataPlane;
+import io.lograft.features.api.option.Option;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.PartitionLimit;
 import io.lograft.server.grpc.ConnectionLimit;
@@ -14,7 +15,6 @@ import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.GroupOptions;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.LiveOptions;
-import io.lograft.server.options.Option;
 import io.lograft.server.options.TransactionOptions;
 import io.lograft.server.store.NodeStore;
 import java.util.function.BooleanSupplier;

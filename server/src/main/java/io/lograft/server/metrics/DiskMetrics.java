@@ -2,6 +2,7 @@ package io.lograft.server.metrics;
 
 import io.lograft.dataplane.log.DiskSpace;
 import io.lograft.dataplane.log.store.DiskLogs;
+import io.lograft.features.api.monitoring.Readings;
 import java.util.function.ToLongFunction;
 
 /** One data directory and its disk. Thread-safe. */

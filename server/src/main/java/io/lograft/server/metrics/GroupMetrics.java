@@ -1,5 +1,6 @@
 package io.lograft.server.metrics;
 
+import io.lograft.features.api.monitoring.Readings;
 import io.lograft.proto.v1.QueuePartition;
 import io.lograft.server.lag.GroupFigures;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.lograft.server.metrics;
 
 import io.lograft.base.Latencies;
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.Readings;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * and a {@code Timer} would read the clock for every sample and add a {@code _max} metric.
  */
 @NullMarked
-record HistogramCollector(Metric metric, Readings.Source source) implements Collector {
+record HistogramCollector(MetricDefinition metric, Readings.Source source) implements Collector {
     private static final double[] BOUNDS = DoubleStream.concat(
                     DoubleStream.of(Latencies.boundsSeconds()), DoubleStream.of(Double.POSITIVE_INFINITY))
             .toArray();

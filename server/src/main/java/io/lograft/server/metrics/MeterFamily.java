@@ -1,6 +1,9 @@
 package io.lograft.server.metrics;
 
 import io.lograft.base.Latencies;
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.Readings;
+import io.lograft.features.links.copy.Source;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /** The Micrometer meters of one gauge, counter or summary: one for each set of label values. Not thread-safe. */
 @NullMarked
 final class MeterFamily implements Readings {
-    private final Metric metric;
+    private final MetricDefinition metric;
     private final String name;
     private final MeterRegistry registry;
     private final Map<List<String>, Series> series = new HashMap<>();
@@ -31,7 +34,7 @@ final class MeterFamily implements Readings {
         boolean reported;
     }
 
-    MeterFamily(Metric metric, MeterRegistry registry) {
+    MeterFamily(MetricDefinition metric, MeterRegistry registry) {
         this.metric = metric;
         this.name = metric.fullName().replaceFirst("_total$", "").replace('_', '.');
         this.registry = registry;

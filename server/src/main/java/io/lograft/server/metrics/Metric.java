@@ -1,15 +1,17 @@
 package io.lograft.server.metrics;
 
-import static io.lograft.server.metrics.MetricKind.COUNTER;
-import static io.lograft.server.metrics.MetricKind.GAUGE;
-import static io.lograft.server.metrics.MetricKind.HISTOGRAM;
-import static io.lograft.server.metrics.MetricKind.SUMMARY;
+import static io.lograft.features.api.monitoring.MetricKind.COUNTER;
+import static io.lograft.features.api.monitoring.MetricKind.GAUGE;
+import static io.lograft.features.api.monitoring.MetricKind.HISTOGRAM;
+import static io.lograft.features.api.monitoring.MetricKind.SUMMARY;
 
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.MetricKind;
 import java.util.List;
 
 /**
- * Every metric that a node can show. What is not in this table cannot be bound; the reference page {@code docs/reference/metrics.md} is
- * written from it, and tests hold dashboards, alert rules and running nodes to it. The last ones come from Micrometer's JVM binders.
+ * The metrics of a node, apart from those that its features declare; {@link MetricTable} has all.
+ * The last ones come from Micrometer's JVM binders.
  */
 public enum Metric {
     NODE(MetricSection.NODE, GAUGE, "lograft_node", "Always 1; the labels identify the node.", "node", "version"),
@@ -449,78 +451,6 @@ public enum Metric {
             "queue",
             "topic"),
 
-    LINK_LAG_RECORDS(
-            MetricSection.LINKS,
-            GAUGE,
-            "lograft_link_lag_records",
-            "Offsets that the source is known to have beyond the copy. Omitted if none are known, and the link is paused or the source does not answer.",
-            "link",
-            "topic"),
-    LINK_LAG_SECONDS(
-            MetricSection.LINKS,
-            GAUGE,
-            "lograft_link_lag_seconds",
-            "Time since the slowest partition last had all that the source had. It also grows while the source is unreachable.",
-            "link",
-            "topic"),
-    LINK_BYTES(
-            MetricSection.LINKS,
-            COUNTER,
-            "lograft_link_copied_bytes_total",
-            "Bytes of batches that were copied and committed.",
-            "link"),
-    LINK_STOPPED(
-            MetricSection.LINKS,
-            GAUGE,
-            "lograft_link_stopped_partitions",
-            "Partitions that have stopped, because they may differ from the source.",
-            "link"),
-    LINK_PROBLEMS(
-            MetricSection.LINKS,
-            GAUGE,
-            "lograft_link_problems",
-            "Problems with following topics, settings, group offsets, ACLs or schemas.",
-            "link"),
-    LINK_MISSED(
-            MetricSection.LINKS,
-            COUNTER,
-            "lograft_link_missed_offsets_total",
-            "Offsets that the source deleted before they were copied.",
-            "link"),
-    LINK_PAUSED(MetricSection.LINKS, GAUGE, "lograft_link_paused", "1 while the link is paused.", "link"),
-    REMOTE_BYTES(
-            MetricSection.TIERED_STORAGE, GAUGE, "lograft_remote_stored_bytes", "Size of the records in the store."),
-    REMOTE_OVERDUE(
-            MetricSection.TIERED_STORAGE,
-            GAUGE,
-            "lograft_remote_upload_overdue_seconds",
-            "For how long the oldest record that is not uploaded has waited beyond remote.upload.interval.ms."),
-    REMOTE_PROBLEMS(
-            MetricSection.TIERED_STORAGE,
-            GAUGE,
-            "lograft_remote_problems",
-            "Partitions whose last upload failed, plus 1 if the store cannot be used or the last backup failed."),
-    REMOTE_REQUESTS(
-            MetricSection.TIERED_STORAGE,
-            COUNTER,
-            "lograft_remote_requests_total",
-            "Requests to the store, without the SDK's own retries.",
-            "operation"),
-    REMOTE_LOST(
-            MetricSection.TIERED_STORAGE,
-            GAUGE,
-            "lograft_remote_lost_objects",
-            "Objects that the store has lost or damaged, and that are not uploaded again; at most 200 for each partition."),
-    REMOTE_REPAIRED(
-            MetricSection.TIERED_STORAGE,
-            COUNTER,
-            "lograft_remote_repaired_objects_total",
-            "Lost or damaged objects that were uploaded again from the local log."),
-    REMOTE_FAILURES(
-            MetricSection.TIERED_STORAGE,
-            COUNTER,
-            "lograft_remote_failures_total",
-            "Requests to the store that failed, and downloads with a wrong checksum."),
     GROUPS_LEFT_OUT(
             MetricSection.GROUPS,
             GAUGE,
@@ -686,6 +616,10 @@ public enum Metric {
         this.fullName = fullName;
         this.description = description;
         this.labels = List.of(labels);
+    }
+
+    public MetricDefinition definition() {
+        return new MetricDefinition(kind, fullName, description, labels);
     }
 
     public MetricSection section() {

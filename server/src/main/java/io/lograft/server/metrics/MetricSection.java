@@ -20,8 +20,6 @@ public enum MetricSection {
             "Reported by the group coordinator. Members and lag are sampled every ten seconds."
                     + " Each lag metric has at most `group.lag.series.max` series."),
     TRANSACTIONS("Transactions"),
-    LINKS("Cluster links", "Each broker reports the mirrored partitions that it leads."),
-    TIERED_STORAGE("Tiered storage", "Each broker reports the tiered partitions that it leads."),
     GATEWAY("Gateway"),
     SECURITY("Security", "Reported by nodes with `tls.certificate`."),
     PROCESS("JVM and process", "Most of these come from Micrometer's JVM binders.");

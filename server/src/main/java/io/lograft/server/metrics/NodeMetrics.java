@@ -1,5 +1,9 @@
 package io.lograft.server.metrics;
 
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.MetricKind;
+import io.lograft.features.api.monitoring.MetricSink;
+import io.lograft.features.api.monitoring.Readings;
 import io.lograft.server.http.HttpAnswer;
 import io.lograft.server.http.HttpPage;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,7 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,14 +33,14 @@ import java.util.function.LongSupplier;
  * The node's Micrometer registry, and the metrics page that it writes. Components keep their own counters, which are sampled into
  * meters before each scrape; state that belongs to other threads is gathered first. Thread-safe.
  */
-public final class NodeMetrics implements HttpPage.Content {
+public final class NodeMetrics implements HttpPage.Content, MetricSink {
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
     private static final Path STATM = Path.of("/proc/self/statm");
     private static final int PAGE_BYTES = 4_096;
     private static final double MS_PER_SECOND = 1_000;
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final Map<Metric, List<Readings.Source>> sources = new EnumMap<>(Metric.class);
+    private final Map<MetricDefinition, List<Readings.Source>> sources = new HashMap<>();
     private final List<Runnable> refreshes = new ArrayList<>();
     private final List<Gathering> gatherings = new CopyOnWriteArrayList<>();
     private final RequestMetrics requests = new RequestMetrics(this);
@@ -86,12 +90,23 @@ public final class NodeMetrics implements HttpPage.Content {
     }
 
     /** Names where values of a metric are read; several sources of one metric must differ in their labels. */
-    public synchronized void bindAll(Metric metric, Readings.Source source) {
+    public void bindAll(Metric metric, Readings.Source source) {
+        bindAll(metric.definition(), source);
+    }
+
+    @Override
+    public void bindPool(String name, LongSupplier usedBytes, LongSupplier limitBytes) {
+        bindAll(Metric.MEMORY_USED, into -> into.value((double) usedBytes.getAsLong(), name));
+        bindAll(Metric.MEMORY_LIMIT, into -> into.value((double) limitBytes.getAsLong(), name));
+    }
+
+    @Override
+    public synchronized void bindAll(MetricDefinition metric, Readings.Source source) {
         sources.computeIfAbsent(metric, this::register).add(source);
     }
 
     /** Adds the metric to the registry, and returns the list from which it takes its sources. */
-    private List<Readings.Source> register(Metric metric) {
+    private List<Readings.Source> register(MetricDefinition metric) {
         List<Readings.Source> bound = new ArrayList<>();
         Readings.Source all = into -> bound.forEach(source -> source.read(into));
         if (metric.kind() == MetricKind.HISTOGRAM) {

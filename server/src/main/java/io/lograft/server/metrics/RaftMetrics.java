@@ -1,5 +1,6 @@
 package io.lograft.server.metrics;
 
+import io.lograft.features.api.monitoring.Readings;
 import io.lograft.metadata.ratis.RaftIndexes;
 import io.lograft.metadata.ratis.RaftMeter;
 import io.lograft.metadata.ratis.RatisMetadataLog;

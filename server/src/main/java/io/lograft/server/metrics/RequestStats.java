@@ -1,6 +1,7 @@
 package io.lograft.server.metrics;
 
 import io.lograft.base.Latencies;
+import io.lograft.features.api.monitoring.Readings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

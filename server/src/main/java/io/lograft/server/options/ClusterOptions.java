@@ -1,9 +1,12 @@
 package io.lograft.server.options;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionType;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.op.ConfigKey;
 import io.lograft.metadata.op.DefaultConfigs;
 import io.lograft.metadata.op.HeapLimits;
-import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.internal.v1.PublishOptionsRequest;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ public final class ClusterOptions {
                 key.name(), type, key.defaultValue(), key.description() + " Must be the same on all brokers.");
     }
 
-    private static Map<String, String> valid(NodeOptions options) {
+    static Map<String, String> valid(NodeOptions options) {
         return ALL.stream()
                 .filter(option -> options.source(option).isPresent() && problem(options, option) == null)
                 .collect(Collectors.toMap(Option::name, options::get));
@@ -49,10 +52,6 @@ public final class ClusterOptions {
                         && Long.parseLong(value) > allowed
                 ? BatchSizes.tooLargeForHeap(option.name(), Long.parseLong(value), "this node", allowed)
                 : null;
-    }
-
-    static boolean enablesTiering(NodeOptions options) {
-        return Boolean.parseBoolean(valid(options).get(TierConfigs.DEFAULT_ENABLE));
     }
 
     static int minInsyncReplicas(NodeOptions options) {

@@ -1,12 +1,16 @@
 package io.lograft.server.options;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionType;
+import io.lograft.features.api.option.OptionTypes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The web console, its JSON API and the schema registry on the HTTP port. */
+/** The web console and its JSON API on the HTTP port. */
 @NullMarked
 public final class ConsoleOptions {
     public static final Option<Boolean> ENABLED = Option.derived(
@@ -14,11 +18,6 @@ public final class ConsoleOptions {
             OptionTypes.bool(),
             "on for users who log in, and for everyone if bind.address is loopback",
             "Serve the web console and its API on http.port. With true, anyone who reaches the port acts as the anonymous user, unless the node requires a login.");
-    public static final Option<Boolean> REGISTRY_ENABLED = Option.derived(
-            "schema.registry.enabled",
-            OptionTypes.bool(),
-            "on for users who log in, and for everyone if bind.address is loopback or console.enabled is true",
-            "Serve the schema registry's REST API on http.port. With true, anyone who reaches the port acts as the anonymous user, unless the node requires a login.");
 
     public static final Option<List<String>> HOSTS = Option.derived(
             "console.hosts",
@@ -55,8 +54,7 @@ public final class ConsoleOptions {
             "A file with USER:PASSWORD for that registry.");
 
     static final OptionSection SECTION = new OptionSection(
-            "Web console and schema registry",
-            List.of(ENABLED, REGISTRY_ENABLED, HOSTS, SQL_URL, CONNECT_URL, REGISTRY_URL, REGISTRY_LOGIN_FILE));
+            "Web console", List.of(ENABLED, HOSTS, SQL_URL, CONNECT_URL, REGISTRY_URL, REGISTRY_LOGIN_FILE));
 
     private ConsoleOptions() {}
 

@@ -1,10 +1,13 @@
 package io.lograft.server.options;
 
-import static io.lograft.server.options.Option.fixed;
-import static io.lograft.server.options.Option.liveInteger;
-import static io.lograft.server.options.Option.liveMillis;
+import static io.lograft.features.api.option.Option.fixed;
+import static io.lograft.features.api.option.Option.liveInteger;
+import static io.lograft.features.api.option.Option.liveMillis;
 
 import io.lograft.dataplane.api.group.KafkaTimeouts;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.op.NodeConfigs;
 import java.util.List;
 

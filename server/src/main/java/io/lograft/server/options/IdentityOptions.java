@@ -1,8 +1,11 @@
 package io.lograft.server.options;
 
-import static io.lograft.server.options.Option.derived;
-import static io.lograft.server.options.Option.fixed;
+import static io.lograft.features.api.option.Option.derived;
+import static io.lograft.features.api.option.Option.fixed;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.identity.QuorumVoters;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

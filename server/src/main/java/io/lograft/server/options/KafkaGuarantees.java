@@ -80,8 +80,10 @@ final class KafkaGuarantees {
                     "group.share.persister.class.name"),
             new Rule(
                     List.of("remote.log.storage.system.enable"),
-                    (value, options) -> value.equals(
-                            Boolean.toString(options.find(TierOptions.URL).isPresent())),
+                    (value, options) -> value.equals(Boolean.toString(NodeOptions.TABLE
+                            .find("remote.storage.url")
+                            .flatMap(options::find)
+                            .isPresent())),
                     "tiered storage is available exactly if remote.storage.url is set; remove the key, and use that option"),
             new Rule(
                     List.of(

@@ -1,6 +1,7 @@
 package io.lograft.server.options;
 
 import io.lograft.base.text.Values;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.op.PublishListeners;
 import java.util.Arrays;
 import java.util.List;

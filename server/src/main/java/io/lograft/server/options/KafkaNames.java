@@ -2,6 +2,7 @@ package io.lograft.server.options;
 
 import io.lograft.base.text.Quantity;
 import io.lograft.base.text.Values;
+import io.lograft.features.api.option.OptionTypes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,6 +8,8 @@ import static io.lograft.server.options.ListenerSettings.MECHANISMS;
 
 import io.lograft.base.text.Values;
 import io.lograft.broker.login.Logins;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.io.StringReader;

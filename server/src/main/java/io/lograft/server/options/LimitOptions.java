@@ -1,8 +1,11 @@
 package io.lograft.server.options;
 
-import static io.lograft.server.options.Option.fixed;
-import static io.lograft.server.options.Option.liveInteger;
+import static io.lograft.features.api.option.Option.fixed;
+import static io.lograft.features.api.option.Option.liveInteger;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.op.NodeConfigs;
 import io.lograft.proto.batch.BatchSizes;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.lograft.server.options;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.NodeConfigs;
 import io.lograft.proto.v1.ConfigEntry;
@@ -123,7 +125,7 @@ public final class LiveOptions {
             String byDefault = started.memory()
                     .defaultBytes(option)
                     .map(OptionTypes::shown)
-                    .orElse(option.defaultShown());
+                    .orElse(OptionTable.defaultShown(option));
             entries.add(ConfigEntry.newBuilder()
                     .setName(option.name())
                     .setValue(source.map(OptionSource::text).orElse(byDefault))

@@ -1,12 +1,18 @@
 package io.lograft.server.options;
 
 import io.lograft.base.ByteCount;
+import io.lograft.features.api.FeatureDefinition;
+import io.lograft.features.api.option.MemoryShare;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionTypes;
+import io.lograft.server.feature.Features;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,39 +26,35 @@ import org.jspecify.annotations.NullMarked;
 public final class MemoryPlan {
     private static final long MIB = 1 << 20;
 
-    /** The default is the memory divided by {@code divisor}. The pool takes its size {@code heapCopies} times from the heap. */
-    private record Share(
-            Option<Long> option, int divisor, int minMib, int maxMib, int heapCopies, double directCopies) {}
-
-    private static final Share REMOTE = new Share(TierOptions.BYTES_MAX, 16, 8, 512, 1, 0);
-
-    private static final List<Share> SHARES = List.of(
-            // The collector copies what the tail cache holds, so a larger one lengthens pauses.
-            new Share(ReplicationOptions.TAIL_CACHE, 28, 4, 64, 1, 0),
-            new Share(ReplicationOptions.COMPACTION_MEMORY, 16, 1, 512, 1, 0),
-            new Share(LimitOptions.IN_FLIGHT_BYTES_MAX, 10, 4, 1_024, 1, 0),
-            new Share(LimitOptions.UNFINISHED_BYTES_MAX, 12, 8, 512, 0, 4),
-            new Share(LimitOptions.RESPONSE_BYTES_MAX, 8, 8, 512, 1, 1.5),
-            new Share(LimitOptions.GATEWAY_BYTES_MAX, 16, 16, 512, 2, 0),
-            new Share(LimitOptions.CONNECTION_STATE_BYTES_MAX, 7, 4, 8_192, 1, 0),
-            new Share(LimitOptions.PRODUCER_STATE_BYTES_MAX, 16, 2, 1_024, 1, 0),
-            new Share(TransactionOptions.STATE_BYTES_MAX, 48, 1, 512, 1, 0),
-            new Share(GroupOptions.STATE_BYTES_MAX, 14, 2, 1_024, 1, 0),
-            REMOTE);
+    private static final List<MemoryShare> SHARES = Stream.concat(
+                    Stream.of(
+                            // The collector copies what the tail cache holds, so a larger one lengthens pauses.
+                            new MemoryShare(ReplicationOptions.TAIL_CACHE, 28, 4, 64, 1, 0),
+                            new MemoryShare(ReplicationOptions.COMPACTION_MEMORY, 16, 1, 512, 1, 0),
+                            new MemoryShare(LimitOptions.IN_FLIGHT_BYTES_MAX, 10, 4, 1_024, 1, 0),
+                            new MemoryShare(LimitOptions.UNFINISHED_BYTES_MAX, 12, 8, 512, 0, 4),
+                            new MemoryShare(LimitOptions.RESPONSE_BYTES_MAX, 8, 8, 512, 1, 1.5),
+                            new MemoryShare(LimitOptions.GATEWAY_BYTES_MAX, 16, 16, 512, 2, 0),
+                            new MemoryShare(LimitOptions.CONNECTION_STATE_BYTES_MAX, 7, 4, 8_192, 1, 0),
+                            new MemoryShare(LimitOptions.PRODUCER_STATE_BYTES_MAX, 16, 2, 1_024, 1, 0),
+                            new MemoryShare(TransactionOptions.STATE_BYTES_MAX, 48, 1, 512, 1, 0),
+                            new MemoryShare(GroupOptions.STATE_BYTES_MAX, 14, 2, 1_024, 1, 0)),
+                    Features.collect(FeatureDefinition::memoryShares).stream())
+            .toList();
 
     private final Machine machine;
-    private final List<Share> inUse;
-    private final Map<Share, Long> configured = new LinkedHashMap<>();
-    private final Map<Share, Long> sizes = new LinkedHashMap<>();
+    private final List<MemoryShare> inUse;
+    private final Map<MemoryShare, Long> configured = new LinkedHashMap<>();
+    private final Map<MemoryShare, Long> sizes = new LinkedHashMap<>();
 
-    MemoryPlan(Machine machine, Function<Option<Long>, Optional<Long>> values, boolean hasStore) {
+    MemoryPlan(Machine machine, Function<Option<Long>, Optional<Long>> values, Predicate<Option<?>> isSet) {
         this.inUse = SHARES.stream()
-                .filter(share -> hasStore || !share.equals(REMOTE))
+                .filter(share -> share.requires() == null || isSet.test(share.requires()))
                 .toList();
         this.machine = machine;
         SHARES.forEach(share -> values.apply(share.option()).ifPresent(bytes -> configured.put(share, bytes)));
         for (int percent = 100; percent >= 0; percent -= 5) {
-            for (Share share : SHARES) {
+            for (MemoryShare share : SHARES) {
                 sizes.put(share, configured.getOrDefault(share, derive(share, percent)));
             }
             if (problems().isEmpty()) {
@@ -61,7 +63,7 @@ public final class MemoryPlan {
         }
     }
 
-    private long derive(Share share, int percent) {
+    private long derive(MemoryShare share, int percent) {
         long memory = share.directCopies() > 0
                 ? Math.min(machine.sizingBytes(), machine.directBytes())
                 : machine.sizingBytes();
@@ -84,20 +86,24 @@ public final class MemoryPlan {
 
     /** The heap that pools can still grow by while the node runs. */
     long spareHeapBytes() {
-        return usable(machine.heapBytes()) - total(Share::heapCopies);
+        return usable(machine.heapBytes()) - total(MemoryShare::heapCopies);
     }
 
     /** Why the pools do not fit; empty if they do. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();
-        check(Share::heapCopies, machine.heapBytes(), "heap", "LOGRAFT_HEAP_OPTS=-Xmx")
+        check(MemoryShare::heapCopies, machine.heapBytes(), "heap", "LOGRAFT_HEAP_OPTS=-Xmx")
                 .ifPresent(problems::add);
-        check(Share::directCopies, machine.directBytes(), "direct memory", "LOGRAFT_JVM_OPTS=-XX:MaxDirectMemorySize=")
+        check(
+                        MemoryShare::directCopies,
+                        machine.directBytes(),
+                        "direct memory",
+                        "LOGRAFT_JVM_OPTS=-XX:MaxDirectMemorySize=")
                 .ifPresent(problems::add);
         return problems;
     }
 
-    private Optional<String> check(ToDoubleFunction<Share> copies, long available, String kind, String flag) {
+    private Optional<String> check(ToDoubleFunction<MemoryShare> copies, long available, String kind, String flag) {
         long needed = total(copies);
         if (needed <= usable(available)) {
             return Optional.empty();
@@ -110,7 +116,7 @@ public final class MemoryPlan {
                         + "m or more");
     }
 
-    private long total(ToDoubleFunction<Share> copies) {
+    private long total(ToDoubleFunction<MemoryShare> copies) {
         return (long) sizes.entrySet().stream()
                 .filter(pool -> inUse.contains(pool.getKey()))
                 .mapToDouble(pool -> copies.applyAsDouble(pool.getKey()) * pool.getValue())
@@ -121,12 +127,12 @@ public final class MemoryPlan {
         return bytes / 4 * 3;
     }
 
-    private String describe(Stream<Share> shares) {
+    private String describe(Stream<MemoryShare> shares) {
         return shares.map(share -> share.option().name() + "=" + OptionTypes.shown(sizes.getOrDefault(share, 0L)))
                 .collect(Collectors.joining(", "));
     }
 
-    private static Optional<Share> shareOf(Option<?> option) {
+    private static Optional<MemoryShare> shareOf(Option<?> option) {
         return SHARES.stream()
                 .filter(share -> share.option().name().equals(option.name()))
                 .findAny();

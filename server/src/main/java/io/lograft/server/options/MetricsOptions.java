@@ -1,7 +1,10 @@
 package io.lograft.server.options;
 
-import static io.lograft.server.options.Option.fixed;
+import static io.lograft.features.api.option.Option.fixed;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import java.util.List;
 
 /** What the metrics page shows. */

@@ -1,8 +1,12 @@
 package io.lograft.server.options;
 
-import static io.lograft.server.options.Option.derived;
-import static io.lograft.server.options.Option.fixed;
+import static io.lograft.features.api.option.Option.derived;
+import static io.lograft.features.api.option.Option.fixed;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionType;
+import io.lograft.features.api.option.OptionTypes;
 import java.util.List;
 
 /** Where the node listens, and how it is reached. */

@@ -2,8 +2,12 @@ package io.lograft.server.options;
 
 import io.lograft.base.Address;
 import io.lograft.base.BrokerId;
+import io.lograft.features.api.FeatureDefinition;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.Options;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.identity.Voter;
+import io.lograft.server.feature.Features;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -13,23 +17,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** A node's options, checked one by one and against each other. Immutable. */
-public final class NodeOptions {
+public final class NodeOptions implements Options {
     /** Every option that a node knows. */
-    public static final OptionTable TABLE = new OptionTable(List.of(
-            IdentityOptions.SECTION,
-            NetworkOptions.SECTION,
-            SecurityOptions.SECTION,
-            ReplicationOptions.SECTION,
-            TierOptions.SECTION,
-            LimitOptions.SECTION,
-            TopicOptions.SECTION,
-            ClusterOptions.SECTION,
-            GroupOptions.SECTION,
-            TransactionOptions.SECTION,
-            MetricsOptions.SECTION,
-            ConsoleOptions.SECTION));
+    public static final OptionTable TABLE = new OptionTable(Stream.concat(
+                    Stream.of(
+                            IdentityOptions.SECTION,
+                            NetworkOptions.SECTION,
+                            SecurityOptions.SECTION,
+                            ReplicationOptions.SECTION,
+                            LimitOptions.SECTION,
+                            TopicOptions.SECTION,
+                            ClusterOptions.SECTION,
+                            GroupOptions.SECTION,
+                            TransactionOptions.SECTION,
+                            MetricsOptions.SECTION,
+                            ConsoleOptions.SECTION),
+                    Features.collect(FeatureDefinition::options).stream())
+            .toList());
 
     private final OptionValues values;
     private final Path home;
@@ -44,7 +51,7 @@ public final class NodeOptions {
     private NodeOptions(OptionValues values, Path home, Machine machine) {
         this.machine = machine;
         this.memory = new MemoryPlan(
-                machine, values::find, values.find(TierOptions.URL).isPresent());
+                machine, values::find, option -> values.find(option).isPresent());
         this.values = values;
         this.home = home;
         this.advertisedHost = values.find(NetworkOptions.ADVERTISED_HOST).orElseGet(this::ownHost);
@@ -77,7 +84,7 @@ public final class NodeOptions {
         options.checkVoters(problems);
         options.checkTimes(problems);
         if (options.isBroker()) {
-            TierOptions.check(options, problems);
+            problems.addAll(Features.collect(feature -> feature.checkOptions(options)));
             problems.addAll(options.memory.problems());
         }
         problems.addAll(ClusterOptions.problems(options));
@@ -181,7 +188,7 @@ public final class NodeOptions {
         return resolved.toAbsolutePath().normalize();
     }
 
-    /** The value of any option that has a fixed default or sizes a memory pool. */
+    @Override
     @SuppressWarnings("unchecked") // Each value is stored under its own option's name.
     public <T> T get(Option<T> option) {
         return (T) cache.computeIfAbsent(
@@ -191,9 +198,14 @@ public final class NodeOptions {
                         .orElseGet(() -> values.get(option)));
     }
 
-    /** The value of an option whose default follows from others; empty if it is not set. */
+    @Override
     public <T> Optional<T> find(Option<T> option) {
         return values.find(option);
+    }
+
+    @Override
+    public Map<String, String> clusterSettings() {
+        return ClusterOptions.valid(this);
     }
 
     /** As {@link #find}, as an absolute path. */

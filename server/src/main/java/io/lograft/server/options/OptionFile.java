@@ -5,6 +5,7 @@ import io.lograft.base.real.TextFiles;
 import io.lograft.base.text.Line;
 import io.lograft.base.text.Property;
 import io.lograft.base.text.Values;
+import io.lograft.features.api.option.OptionTypes;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;

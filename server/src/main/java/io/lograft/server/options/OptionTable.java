@@ -2,6 +2,8 @@ package io.lograft.server.options;
 
 import io.lograft.base.Alike;
 import io.lograft.base.text.Values;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
 import io.lograft.metadata.image.InheritedSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,8 +14,6 @@ import java.util.stream.Stream;
 
 /** All options of a node, in sections, in the order of the reference page. Immutable. */
 public final class OptionTable {
-    /** What every environment variable that sets an option begins with. */
-    public static final String ENVIRONMENT_PREFIX = "LOGRAFT_";
 
     private final List<OptionSection> sections;
     private final Map<String, Option<?>> byName = new LinkedHashMap<>();
@@ -27,6 +27,13 @@ public final class OptionTable {
                 }
             }
         }
+    }
+
+    /** The default in words or as text. */
+    public static String defaultShown(Option<?> option) {
+        return option.defaultText() == null
+                ? MemoryPlan.defaultRule(option).orElse(option.defaultMeaning())
+                : option.defaultText();
     }
 
     public List<OptionSection> sections() {
@@ -61,8 +68,8 @@ public final class OptionTable {
      * variables with the prefix belong to the command line and to scripts.
      */
     boolean looksLikeOption(String variable) {
-        String name =
-                Values.keyword(variable.substring(ENVIRONMENT_PREFIX.length())).replace('_', '.');
+        String name = Values.keyword(variable.substring(Option.ENVIRONMENT_PREFIX.length()))
+                .replace('_', '.');
         String family = name.substring(0, name.indexOf('.') + 1);
         return byName.containsKey(InheritedSettings.brokerKey(name))
                 || (!family.isEmpty()

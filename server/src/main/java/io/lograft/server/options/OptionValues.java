@@ -1,6 +1,7 @@
 package io.lograft.server.options;
 
 import io.lograft.base.text.Values;
+import io.lograft.features.api.option.Option;
 import io.lograft.security.SecretMask;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ public final class OptionValues {
         Map<String, String> optionByVariable = new HashMap<>();
         table.options().forEach(option -> optionByVariable.put(option.environmentName(), option.name()));
         environment.entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(OptionTable.ENVIRONMENT_PREFIX)
+                .filter(entry -> entry.getKey().startsWith(Option.ENVIRONMENT_PREFIX)
                         && !entry.getValue().isEmpty())
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(entry -> {

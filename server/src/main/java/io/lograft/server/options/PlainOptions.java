@@ -1,6 +1,7 @@
 package io.lograft.server.options;
 
 import io.lograft.base.Address;
+import io.lograft.features.api.option.Option;
 import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.ConfigSource;
 import java.nio.file.Path;

@@ -2,6 +2,9 @@ package io.lograft.server.options;
 
 import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.kafka.security.KerberosRules;
 import io.lograft.kafka.security.PrincipalRules;
 import io.lograft.metadata.image.AclTable;

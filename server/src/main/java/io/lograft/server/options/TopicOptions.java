@@ -1,5 +1,8 @@
 package io.lograft.server.options;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.op.Limits;
 import io.lograft.metadata.op.TopicDefaults;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.lograft.server.options;
 
 import io.lograft.dataplane.api.transaction.TransactionLimits;
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+import io.lograft.features.api.option.OptionTypes;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

@@ -2,10 +2,12 @@ package io.lograft.server.rehearsal;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
-import io.lograft.base.BrokerId;
+import io.lograft.base.Clock;
 import io.lograft.base.EventLoop;
 import io.lograft.base.real.SystemRng;
-import io.lograft.dataplane.NodeDataPlane;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Authorizer;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.log.CleanerOptions;
 import io.lograft.dataplane.log.DiskThreads;
@@ -18,29 +20,37 @@ import io.lograft.metadata.op.UnfenceBroker;
 import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.Register;
-import io.lograft.server.bridge.ControllerMailbox;
-import io.lograft.server.bridge.DataPlaneFeed;
-import io.lograft.server.bridge.RecoveredReplicas;
-import io.lograft.server.bridge.TopicCatalogFeed;
+import io.lograft.server.assembly.BrokerAssembly;
+import io.lograft.server.assembly.BrokerPlatform;
+import io.lograft.server.assembly.BrokerSettings;
+import io.lograft.server.assembly.Membership;
+import io.lograft.server.assembly.OpenBroker;
+import io.lograft.server.options.LiveOptions;
+import io.lograft.server.options.Machine;
+import io.lograft.server.options.NodeOptions;
+import io.lograft.server.options.OptionsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
-/** A broker as {@code Broker} wires it, but on one loop, and with a disk and a network that are in memory. */
+/** A broker without features, on one loop, with a disk and a network that are in memory. */
 final class HeapBroker {
     private static final Path DIRECTORY = Path.of("/rehearsal");
     private static final int PORT = 1;
     private static final long TAIL_BYTES = 1 << 20;
+    private static final long POOL_BYTES = 1 << 20;
+    private static final long HEAP_BYTES = 256 << 20;
 
     private final int id;
     private final Address address;
     private final UUID directoryId;
     private final ByteString incarnation;
-    private final NodeDataPlane dataPlane;
-    private final TopicCatalogFeed topics;
-    private final DataPlaneFeed feed;
+    private final MetadataView view;
+    private final OpenBroker broker;
 
     /** Takes what the broker asks of the controller. */
     interface Controller {
@@ -63,19 +73,59 @@ final class HeapBroker {
                 (directory, reason) -> {
                     throw new IllegalStateException(reason);
                 });
-        dataPlane = new NodeDataPlane(
-                DataPlaneOptions.of(id),
-                List.of(loop),
+        NodeOptions options = options(id);
+        BrokerAssembly assembly = new BrokerAssembly(
+                new BrokerSettings(options, DataPlaneOptions.of(id), 0),
+                new BrokerPlatform(
+                        BrokerPlatform.Loops.all(loop),
+                        BrokerPlatform.Nets.all(net),
+                        new SystemRng(),
+                        new NodeMemory(POOL_BYTES, POOL_BYTES, POOL_BYTES, POOL_BYTES),
+                        Authorizer.ALLOW_ALL,
+                        UnaryOperator.identity(),
+                        BrokerPlatform.Observers.NONE),
+                List.of());
+        assembly.serve(net.port(address));
+        view = assembly.view();
+        broker = assembly.open(
+                new Member(id, RegisterBroker.incarnationText(incarnation), loop.clock(), controller),
                 logs,
-                net,
-                new ControllerMailbox(
-                        (request, timeoutMs, answerOn, handler) -> controller.ask(id, request, handler),
-                        new RecoveredReplicas(),
-                        loop),
-                loop.clock()::monotonicMs);
-        dataPlane.serveReplication(net.port(address));
-        topics = new TopicCatalogFeed(dataPlane.groups()::apply);
-        feed = new DataPlaneFeed(new BrokerId(id), RegisterBroker.incarnationText(incarnation), dataPlane::apply);
+                List.of(logs),
+                new LiveOptions(options, () -> {}));
+    }
+
+    private static NodeOptions options(int id) {
+        try {
+            return NodeOptions.read(
+                    null,
+                    Map.of(),
+                    List.of("node.id=" + id),
+                    DIRECTORY,
+                    new Machine(HEAP_BYTES, HEAP_BYTES, HEAP_BYTES, 1));
+        } catch (OptionsException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Stands in for the session, whose time limits would make the warm-up slow. */
+    private record Member(int id, String incarnation, Clock clock, Controller controller) implements Membership {
+        @Override
+        public void ask(ControlRequest request, long timeoutMs, EventLoop loop, ControlHandler handler) {
+            controller.ask(id, request, handler);
+        }
+
+        @Override
+        public long lastContactMs() {
+            return clock.monotonicMs();
+        }
+
+        @Override
+        public List<Integer> voterIds() {
+            return List.of(id);
+        }
+
+        @Override
+        public void onReplicasReady() {}
     }
 
     private static byte[] bytes(UUID id) {
@@ -89,8 +139,8 @@ final class HeapBroker {
         return id;
     }
 
-    NodeDataPlane dataPlane() {
-        return dataPlane;
+    OpenBroker parts() {
+        return broker;
     }
 
     void register(HeapCluster cluster) {
@@ -110,7 +160,6 @@ final class HeapBroker {
     }
 
     void onImage(ImageDelta delta) {
-        topics.onImage(delta);
-        feed.onImage(delta);
+        view.publish(delta);
     }
 }

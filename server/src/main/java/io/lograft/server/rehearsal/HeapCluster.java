@@ -17,6 +17,7 @@ import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.ReportReplicasResponse;
 import io.lograft.proto.metadata.v1.MetadataRecord;
+import io.lograft.server.assembly.OpenBroker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,18 +45,23 @@ final class HeapCluster {
         return image;
     }
 
-    void addBroker(int id) throws IOException {
-        HeapBroker broker = new HeapBroker(id, loop, net, this::ask);
-        brokers.add(broker);
-        broker.register(this);
+    void start(List<Integer> ids) throws IOException {
+        for (int id : ids) {
+            brokers.add(new HeapBroker(id, loop, net, this::ask));
+        }
+        brokers.forEach(broker -> broker.register(this));
     }
 
     NodeDataPlane broker(int id) {
+        return parts(id).dataPlane();
+    }
+
+    OpenBroker parts(int id) {
         return brokers.stream()
                 .filter(broker -> broker.id() == id)
                 .findFirst()
                 .orElseThrow()
-                .dataPlane();
+                .parts();
     }
 
     /** Names a broker as it is registered now. */
@@ -93,9 +99,11 @@ final class HeapCluster {
         return read;
     }
 
-    /** What a broker asks of the controller. */
+    /** What a broker asks of the controller. Only the requests about replicas are answered. */
     private void ask(int broker, ControlRequest request, ControlHandler handler) {
-        loop.execute(() -> handler.onReply(answer(broker, request)));
+        if (request.hasAlterPartitions() || request.hasReportReplicas()) {
+            loop.execute(() -> handler.onReply(answer(broker, request)));
+        }
     }
 
     private ControlResponse answer(int broker, ControlRequest request) {

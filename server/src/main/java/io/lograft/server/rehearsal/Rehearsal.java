@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.real.LoopThread;
+import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.FetchSubscription;
@@ -19,7 +20,6 @@ import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
-import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.op.BeginShutdown;
 import io.lograft.metadata.op.CreateInternalTopic;
@@ -81,9 +81,7 @@ public final class Rehearsal {
         // For the logging: what these brokers say would be taken for the node's own.
         ThreadContext.put(NAME, "true");
         try {
-            for (int broker : BROKERS) {
-                cluster.addBroker(broker);
-            }
+            cluster.start(BROKERS);
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -227,7 +225,11 @@ public final class Rehearsal {
 
     /** The first Kafka request would otherwise pause a data loop for this. */
     private void loadKafkaApis() {
-        var unused = KafkaFrontEnd.apis();
+        var unused = cluster.parts(BROKERS.get(0))
+                .kafka()
+                .apply(Listener.DEFAULT)
+                .routes()
+                .apis();
         next();
     }
 

@@ -1,6 +1,7 @@
 package io.lograft.server.security;
 
 import io.lograft.base.LograftException;
+import io.lograft.features.api.option.Option;
 import io.lograft.security.tls.KeyFile;
 import io.lograft.security.tls.KeyMaterial;
 import io.lograft.security.tls.ServedHosts;
@@ -9,7 +10,6 @@ import io.lograft.security.tls.TlsFiles;
 import io.lograft.security.tls.TlsReloader;
 import io.lograft.server.options.ListenerKeyStore;
 import io.lograft.server.options.NodeOptions;
-import io.lograft.server.options.Option;
 import io.lograft.server.options.SecurityOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;

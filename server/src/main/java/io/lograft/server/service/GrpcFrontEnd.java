@@ -4,15 +4,14 @@ import com.google.protobuf.Message;
 import io.lograft.base.CallAcceptor;
 import io.lograft.base.CallType;
 import io.lograft.base.EventLoop;
-import io.lograft.base.Link;
-import io.lograft.base.LinkHandler;
 import io.lograft.base.NetServer;
 import io.lograft.base.Peer;
-import io.lograft.base.StreamType;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Pacer;
+import io.lograft.broker.request.StreamCall;
+import io.lograft.broker.request.StreamCall.Pacing;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.StateReservation;
 import io.lograft.proto.v1.Error;
@@ -79,27 +78,35 @@ public final class GrpcFrontEnd {
         calls.forEach(type -> serveCall(port, type));
         FetchService fetches = new FetchService(broker);
         serveStream(
-                port, Rpc.PRODUCE, (link, caller, loop) -> new ProduceStream(broker.partitions(), caller, link, loop));
-        serveStream(port, Rpc.FETCH, fetches::accept);
-        serveStream(port, Rpc.LEASE, (link, caller, loop) -> new LeaseStream(broker, caller, link, loop));
-        serveStream(port, Rpc.JOIN_GROUP, (link, caller, loop) -> new JoinStream(broker, caller, link, loop));
+                port,
+                new StreamCall<>(
+                        Rpc.PRODUCE,
+                        Pacing.REQUESTS,
+                        (link, caller, loop) -> new ProduceStream(broker.partitions(), caller, link, loop)));
+        serveStream(port, new StreamCall<>(Rpc.FETCH, Pacing.REQUESTS_AND_RECORDS, fetches::accept));
         serveStream(
-                port, Rpc.WATCH_METADATA, (link, caller, loop) -> new MetadataWatchStream(broker, caller, link, loop));
+                port,
+                new StreamCall<>(
+                        Rpc.JOIN_GROUP,
+                        Pacing.REQUESTS,
+                        (link, caller, loop) -> new JoinStream(broker, caller, link, loop)));
+        serveStream(
+                port,
+                new StreamCall<>(
+                        Rpc.WATCH_METADATA,
+                        Pacing.REQUESTS,
+                        (link, caller, loop) -> new MetadataWatchStream(broker, caller, link, loop)));
+        broker.featureStreams().forEach(stream -> serveStream(port, stream));
     }
 
-    private interface Streams<Q, P> {
-        LinkHandler<Q> open(Link<P> link, Caller caller, EventLoop loop);
-    }
-
-    private <Q, P> void serveStream(NetServer port, StreamType<Q, P> type, Streams<Q, P> streams) {
-        port.serve(type, (link, peer, loop) -> {
-            boolean leases = type.name().equals(Rpc.LEASE.name());
-            PacedLink<P> paced = new PacedLink<>(link, loop, !leases);
+    private <Q, P> void serveStream(NetServer port, StreamCall<Q, P> stream) {
+        port.serve(stream.type(), (link, peer, loop) -> {
+            PacedLink<P> paced = new PacedLink<>(link, loop, stream.pacing() != Pacing.RECORDS);
             Caller caller = caller(peer, paced);
-            if (leases || type.name().equals(Rpc.FETCH.name())) {
+            if (stream.pacing() != Pacing.REQUESTS) {
                 paced.fetchesFor(caller, broker.quotas());
             }
-            return paced.serve(streams.open(paced, caller, loop));
+            return paced.serve(stream.opener().open(paced, caller, loop));
         });
     }
 

@@ -15,7 +15,6 @@ import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.DataDirectory;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
-import io.lograft.proto.v1.RemoteStorageStatus;
 import io.lograft.proto.v1.TopicStorage;
 import io.lograft.server.dir.UnusableDirectory;
 import java.util.HashMap;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Tells what this node's replicas take, and what its disks can take. Thread-safe. */
@@ -32,7 +32,7 @@ public final class StorageService implements CallAcceptor<DescribeStorageRequest
     private final List<DiskLogs> disks;
     private final Supplier<List<UnusableDirectory>> unusable;
     private final MetadataView view;
-    private final Supplier<RemoteStorageStatus> remote;
+    private final Consumer<DescribeStorageResponse.Builder> features;
     private final Map<UUID, Integer> places = new HashMap<>();
 
     /**
@@ -46,8 +46,8 @@ public final class StorageService implements CallAcceptor<DescribeStorageRequest
             List<DiskLogs> disks,
             Supplier<List<UnusableDirectory>> unusable,
             MetadataView view,
-            Supplier<RemoteStorageStatus> remote) {
-        this.remote = remote;
+            Consumer<DescribeStorageResponse.Builder> features) {
+        this.features = features;
         this.dataPlane = dataPlane;
         this.logs = logs;
         this.disks = List.copyOf(disks);
@@ -62,9 +62,9 @@ public final class StorageService implements CallAcceptor<DescribeStorageRequest
     public void accept(
             DescribeStorageRequest request, Peer peer, EventLoop loop, CallReply<DescribeStorageResponse> reply) {
         dataPlane.lookAtReplicas(found -> loop.execute(() -> {
-            DescribeStorageResponse.Builder response = DescribeStorageResponse.newBuilder()
-                    .addAllTopics(topics(found))
-                    .setRemote(remote.get());
+            DescribeStorageResponse.Builder response =
+                    DescribeStorageResponse.newBuilder().addAllTopics(topics(found));
+            features.accept(response);
             look(0, response, loop, reply);
         }));
     }

@@ -1,7 +1,7 @@
 package io.lograft.server.bridge;
 
-import static io.lograft.server.TestImages.broker;
-import static io.lograft.server.TestImages.cluster;
+import static io.lograft.metadata.image.TestImages.broker;
+import static io.lograft.metadata.image.TestImages.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -9,10 +9,10 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.CatchUpLimits.Limit;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.Setting;
-import io.lograft.server.TestImages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

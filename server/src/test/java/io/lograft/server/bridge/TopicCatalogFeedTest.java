@@ -1,18 +1,18 @@
 package io.lograft.server.bridge;
 
-import static io.lograft.server.TestImages.broker;
-import static io.lograft.server.TestImages.cluster;
-import static io.lograft.server.TestImages.leader;
-import static io.lograft.server.TestImages.partitions;
-import static io.lograft.server.TestImages.removed;
-import static io.lograft.server.TestImages.topic;
+import static io.lograft.metadata.image.TestImages.broker;
+import static io.lograft.metadata.image.TestImages.cluster;
+import static io.lograft.metadata.image.TestImages.leader;
+import static io.lograft.metadata.image.TestImages.partitions;
+import static io.lograft.metadata.image.TestImages.removed;
+import static io.lograft.metadata.image.TestImages.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.group.TopicCatalog;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.metadata.v1.MetadataRecord;
-import io.lograft.server.TestImages;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -17,8 +17,8 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.RecordMetadata;
 import io.lograft.dataplane.api.group.GroupCoordinator;
-import io.lograft.server.metrics.Metric;
-import io.lograft.server.metrics.MetricSection;
+import io.lograft.features.api.monitoring.MetricGroup;
+import io.lograft.server.metrics.MetricTable;
 import io.lograft.server.metrics.PageNames;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,10 +148,12 @@ class GroupsTest {
     /** Each by itself, and together all of it. */
     private void nodesShowWhatTheTableOfMetricsSays() {
         Map<String, String> known = new TreeMap<>();
-        for (Metric metric : Metric.values()) {
+        for (MetricGroup group : MetricTable.groups()) {
             // SecureNodesTest covers those of nodes with TLS, and LinkAdminIT those that exist per link.
-            if (metric.section() != MetricSection.SECURITY && metric.section() != MetricSection.LINKS) {
-                known.put(metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT));
+            if (!List.of("Security", "Cluster links").contains(group.title())) {
+                group.metrics()
+                        .forEach(metric -> known.put(
+                                metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT)));
             }
         }
         NewTopic again = new NewTopic("flights", PARTITIONS, 3);

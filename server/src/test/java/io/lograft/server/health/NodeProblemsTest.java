@@ -1,9 +1,9 @@
 package io.lograft.server.health;
 
-import static io.lograft.server.TestImages.broker;
-import static io.lograft.server.TestImages.cluster;
-import static io.lograft.server.TestImages.partitions;
-import static io.lograft.server.TestImages.topic;
+import static io.lograft.metadata.image.TestImages.broker;
+import static io.lograft.metadata.image.TestImages.cluster;
+import static io.lograft.metadata.image.TestImages.partitions;
+import static io.lograft.metadata.image.TestImages.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,12 +12,14 @@ import io.lograft.base.TopicId;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.broker.link.LinkFigures;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
+import io.lograft.features.api.monitoring.RecentGrowth;
+import io.lograft.features.links.copy.LinkFigures;
+import io.lograft.features.links.copy.LinkProblems;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.v1.BrokerProblem;
 import io.lograft.proto.v1.QueuePartition;
-import io.lograft.server.TestImages;
 import io.lograft.server.lag.GroupFigures;
 import io.lograft.server.security.SecurityFigures;
 import java.time.Duration;

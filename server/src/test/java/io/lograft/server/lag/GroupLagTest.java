@@ -1,10 +1,10 @@
 package io.lograft.server.lag;
 
-import static io.lograft.server.TestImages.broker;
-import static io.lograft.server.TestImages.cluster;
-import static io.lograft.server.TestImages.leader;
-import static io.lograft.server.TestImages.partitions;
-import static io.lograft.server.TestImages.topic;
+import static io.lograft.metadata.image.TestImages.broker;
+import static io.lograft.metadata.image.TestImages.cluster;
+import static io.lograft.metadata.image.TestImages.leader;
+import static io.lograft.metadata.image.TestImages.partitions;
+import static io.lograft.metadata.image.TestImages.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -18,12 +18,12 @@ import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.ListOffsetsResponse;
 import io.lograft.proto.v1.ListOffsetsResult;
 import io.lograft.server.FakeCoordinator;
-import io.lograft.server.TestImages;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

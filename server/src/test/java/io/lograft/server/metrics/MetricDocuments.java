@@ -1,5 +1,7 @@
 package io.lograft.server.metrics;
 
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.MetricGroup;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -19,22 +21,18 @@ public final class MetricDocuments {
                 omitted. See [Monitoring](../operations/monitoring.md) for dashboards and alerts, and the [Java client](../../client/README.md) for
                 client metrics.
                 """);
-        for (MetricSection section : MetricSection.values()) {
+        for (MetricGroup section : MetricTable.groups()) {
             page.append("\n## ").append(section.title()).append("\n\n");
             if (!section.note().isEmpty()) {
                 page.append(section.note()).append("\n\n");
             }
             page.append("| Metric | Type | Labels | Description |\n|---|---|---|---|\n");
-            for (Metric metric : Metric.values()) {
-                if (metric.section() == section) {
-                    row(page, metric);
-                }
-            }
+            section.metrics().forEach(metric -> row(page, metric));
         }
         return page.toString();
     }
 
-    private static void row(StringBuilder page, Metric metric) {
+    private static void row(StringBuilder page, MetricDefinition metric) {
         String labels = metric.labels().stream().map(label -> "`" + label + "`").collect(Collectors.joining(", "));
         page.append("| `").append(metric.fullName()).append("` | ");
         page.append(metric.kind().name().toLowerCase(Locale.ROOT)).append(" | ").append(labels);

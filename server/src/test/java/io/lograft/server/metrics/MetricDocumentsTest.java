@@ -3,6 +3,8 @@ package io.lograft.server.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.MetricKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class MetricDocumentsTest {
     @Test
     void namesFollowPrometheusRules() {
         Set<String> names = new HashSet<>();
-        for (Metric metric : Metric.values()) {
+        for (MetricDefinition metric : MetricTable.all()) {
             String name = metric.fullName();
             assertTrue(names.add(name), () -> name + " is there twice");
             assertTrue(name.matches("[a-z][a-z0-9_]*[a-z0-9]"), name);

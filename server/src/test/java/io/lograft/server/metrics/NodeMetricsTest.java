@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Latencies;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.features.api.monitoring.MetricDefinition;
+import io.lograft.features.api.monitoring.MetricKind;
 import io.lograft.server.lag.GroupFigures;
 import java.util.Arrays;
 import java.util.List;
@@ -57,10 +59,11 @@ class NodeMetricsTest {
 
     @Test
     void everyBrokerMetricKeepsItsNameTypeAndLabels() {
-        List<Metric> own = Arrays.stream(Metric.values())
-                .filter(metric -> metric.section() != MetricSection.PROCESS)
+        List<MetricDefinition> own = MetricTable.groups().stream()
+                .filter(group -> !group.title().equals(MetricSection.PROCESS.title()))
+                .flatMap(group -> group.metrics().stream())
                 .toList();
-        for (Metric metric : own) {
+        for (MetricDefinition metric : own) {
             String[] values = metric.labels().toArray(String[]::new);
             metrics.bindAll(metric, into -> {
                 switch (metric.kind()) {
@@ -78,7 +81,7 @@ class NodeMetricsTest {
         Map<String, String> types = PageNames.of(page);
         types.keySet().removeIf(name -> !name.startsWith("lograft_"));
         assertEquals(own.size(), types.size());
-        for (Metric metric : own) {
+        for (MetricDefinition metric : own) {
             assertEquals(
                     metric.kind().name().toLowerCase(Locale.ROOT), types.get(metric.fullName()), metric.fullName());
             boolean timed = metric.kind() == MetricKind.SUMMARY || metric.kind() == MetricKind.HISTOGRAM;

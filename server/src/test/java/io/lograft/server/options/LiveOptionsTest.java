@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.metadata.op.ConfigKey;
 import io.lograft.metadata.op.NodeConfigs;
 import io.lograft.proto.metadata.v1.ConfigRecord;
@@ -11,7 +13,6 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.ConfigSource;
-import io.lograft.server.TestImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Address;
+import io.lograft.features.api.option.OptionTypes;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.identity.Voter;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package io.lograft.server.options;
 
+import io.lograft.features.api.option.Option;
+import io.lograft.features.api.option.OptionSection;
+
 /** Writes what people read about a table: the reference page and the sample file. Pure. */
 public final class OptionDocuments {
     private OptionDocuments() {}
@@ -38,7 +41,7 @@ public final class OptionDocuments {
 
     private static String defaultCell(Option<?> option) {
         if (option.defaultText() == null) {
-            return option.defaultShown();
+            return OptionTable.defaultShown(option);
         }
         return option.defaultText().isEmpty() ? "empty" : "`" + option.defaultText() + "`";
     }
@@ -66,7 +69,7 @@ public final class OptionDocuments {
         }
         file.append("\n# ").append(option.description()).append('\n');
         file.append("# Allowed: ").append(option.type().range());
-        file.append(option.defaultText() == null ? ". Default: " + option.defaultShown() : "")
+        file.append(option.defaultText() == null ? ". Default: " + OptionTable.defaultShown(option) : "")
                 .append(".\n");
         file.append('#').append(option.name()).append('=');
         file.append(option.defaultText() == null ? "" : option.defaultText()).append('\n');

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.lograft.base.Peer;
 import io.lograft.base.TopicId;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.BrokerCore;
+import io.lograft.broker.BrokerExtensions;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.memory.NodeMemory;
@@ -19,8 +21,8 @@ import io.lograft.kafka.request.ClientConnection;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.wire.KafkaApi;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.metadata.v1.MetadataRecord;
-import io.lograft.server.TestImages;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -54,11 +56,14 @@ class KafkaMetadataTest {
                 new ChangeLog(bench.view),
                 bench);
         broker = new BrokerApi(
-                chain,
-                bench.dataPlane,
-                new ClusterAccess(bench.view, bench.controller, null, null, List::of, List::of),
-                bench.intake,
-                bench.intake);
+                BrokerCore.of(
+                        chain,
+                        bench.dataPlane,
+                        new ClusterAccess(bench.view, bench.controller, null, null, List::of, List::of),
+                        bench.intake,
+                        bench.intake,
+                        bench.intake),
+                new BrokerExtensions());
         connection = new ClientConnection(broker, 1, bench.nodeLoop, () -> {}, Runnable::run);
         bench.intake.execute(() -> bench.view.publish(images.step(
                 TestImages.topic(new TopicId(1, 1), "known"), TestImages.topic(new TopicId(2, 2), "secret"))));

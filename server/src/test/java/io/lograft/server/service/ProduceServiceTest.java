@@ -14,13 +14,13 @@ import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Acks;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
 import io.lograft.proto.v1.ProduceResult;
-import io.lograft.server.TestImages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

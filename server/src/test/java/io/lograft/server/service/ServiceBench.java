@@ -17,6 +17,8 @@ import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.BrokerCore;
+import io.lograft.broker.BrokerExtensions;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.memory.NodeMemory;
@@ -68,7 +70,11 @@ final class ServiceBench implements RequestListener {
                 () -> List.of(1, 2, 3),
                 () -> List.of(1, 2, 3));
         SimNetServer server = network.server(node, address, List.of(nodeLoop));
-        new GrpcFrontEnd(new BrokerApi(chain, dataPlane, cluster, intake, intake), Listener.DEFAULT)
+        new GrpcFrontEnd(
+                        new BrokerApi(
+                                BrokerCore.of(chain, dataPlane, cluster, intake, intake, intake),
+                                new BrokerExtensions()),
+                        Listener.DEFAULT)
                 .serveClients(server);
         server.start();
     }

@@ -137,7 +137,7 @@ final class KafkaHosts {
                     memory.clientRequests().usedBytes(),
                     memory.produce().usedBytes(),
                     memory.responses().usedBytes(),
-                    Math.max(0, memory.connections().bytesInFlight() - (cluster.runsGateways() ? GATEWAY_BYTES : 0)),
+                    Math.max(0, memory.connections().bytesInFlight() - GATEWAY_BYTES),
                     (long) memory.fetchers().get());
             if (held.stream().anyMatch(amount -> amount != 0)) {
                 throw scheduler.failure(

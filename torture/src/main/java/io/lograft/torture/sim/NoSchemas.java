@@ -1,8 +1,8 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.LoopFutures;
-import io.lograft.broker.link.LinkedSubjects;
-import io.lograft.broker.link.SchemaCopy;
+import io.lograft.features.links.copy.LinkedSubjects;
+import io.lograft.features.links.copy.SchemaCopy;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -60,7 +60,7 @@ final class QueueSimulation {
 
     private QueueSimulation(SimScheduler scheduler) {
         this.scheduler = scheduler;
-        this.region = new Region(SimulatedCluster.withGateways(scheduler), 'q');
+        this.region = new Region(new SimulatedCluster(scheduler, false), 'q');
     }
 
     static List<Fault> plan(long seed) {

@@ -32,8 +32,7 @@ final class SimulatedCluster {
     private final List<SimNode> clients = new ArrayList<>();
     private ClusterImage newest = ClusterImage.EMPTY;
     private boolean sourceUpgraded;
-    private boolean runsLinks;
-    private boolean runsGateways;
+
     private final SimulatedStore store;
     private SimulatedStore restorable;
 
@@ -44,9 +43,7 @@ final class SimulatedCluster {
 
     /** A cluster that runs links. Its nodes' names begin with the prefix, and it is on the neighbour's network unless that is null. */
     static SimulatedCluster linked(SimScheduler scheduler, String prefix, SimulatedCluster neighbour) {
-        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, neighbour, null);
-        cluster.runsLinks = true;
-        return cluster;
+        return new SimulatedCluster(scheduler, false, prefix, neighbour, null);
     }
 
     /** A cluster with tiered storage, whose restores read the other store. */
@@ -63,7 +60,7 @@ final class SimulatedCluster {
             SimulatedStore restorable,
             SimulatedCluster neighbour) {
         SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, neighbour, store);
-        cluster.runsLinks = true;
+
         cluster.restorable = restorable;
         return cluster;
     }
@@ -108,26 +105,6 @@ final class SimulatedCluster {
 
     SimulatedStore restorable() {
         return restorable;
-    }
-
-    boolean runsLinks() {
-        return runsLinks;
-    }
-
-    /** Its nodes also serve gRPC's high-level calls. */
-    static SimulatedCluster withGateways(SimScheduler scheduler) {
-        SimulatedCluster cluster = new SimulatedCluster(scheduler, false);
-        cluster.runsGateways = true;
-        return cluster;
-    }
-
-    /** Call it before the nodes start. */
-    void enableGateways() {
-        runsGateways = true;
-    }
-
-    boolean runsGateways() {
-        return runsGateways;
     }
 
     /** A message is Kafka's frame, or one of gRPC. */

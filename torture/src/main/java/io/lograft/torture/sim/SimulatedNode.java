@@ -1,7 +1,6 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.Address;
-import io.lograft.base.BrokerId;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Net;
 import io.lograft.base.sim.SimLoop;
@@ -9,68 +8,59 @@ import io.lograft.base.sim.SimNetServer;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.UnsyncedFate;
-import io.lograft.broker.BrokerApi;
-import io.lograft.broker.ClusterAccess;
-import io.lograft.broker.audit.ChangeLog;
-import io.lograft.broker.link.LinkResources;
-import io.lograft.broker.link.Source;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Listener;
-import io.lograft.broker.request.Quotas;
-import io.lograft.broker.request.RequestChain;
-import io.lograft.broker.request.RequestKind;
-import io.lograft.broker.request.RequestListener;
-import io.lograft.broker.tier.TierResources;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
-import io.lograft.dataplane.tier.PartitionStatus;
-import io.lograft.dataplane.tier.RemoteStorage;
-import io.lograft.gateway.Gateway;
-import io.lograft.gateway.GatewaySettings;
-import io.lograft.kafka.KafkaFrontEnd;
-import io.lograft.kafka.source.KafkaSource;
-import io.lograft.metadata.balance.Balancer;
-import io.lograft.metadata.controller.Controller;
-import io.lograft.metadata.controller.ControllerSettings;
+import io.lograft.features.api.Feature;
+import io.lograft.features.links.copy.Links;
+import io.lograft.features.links.copy.Source;
+import io.lograft.features.links.kafka.KafkaSource;
+import io.lograft.features.queues.QueuesFeature;
+import io.lograft.features.registry.calls.Registry;
+import io.lograft.features.registry.calls.SchemaResources;
+import io.lograft.features.tiering.backup.TierResources;
+import io.lograft.features.tiering.backup.Tiers;
+import io.lograft.features.tiering.partition.PartitionStatus;
+import io.lograft.features.tiering.partition.RemoteStorage;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.session.BrokerProfile;
-import io.lograft.metadata.session.BrokerSession;
 import io.lograft.metadata.session.BrokerStorage;
 import io.lograft.metadata.session.ControllerEndpoint;
 import io.lograft.metadata.session.SessionListener;
-import io.lograft.metadata.session.SessionSettings;
-import io.lograft.proto.Rpc;
-import io.lograft.server.bridge.CatchUpFeed;
-import io.lograft.server.bridge.ControllerMailbox;
-import io.lograft.server.bridge.DataPlaneFeed;
-import io.lograft.server.bridge.DeferredServices;
-import io.lograft.server.bridge.DirectoryMarks;
-import io.lograft.server.bridge.JournalSwitch;
+import io.lograft.server.assembly.BrokerAssembly;
+import io.lograft.server.assembly.BrokerLifecycle;
+import io.lograft.server.assembly.BrokerPlatform;
+import io.lograft.server.assembly.BrokerSettings;
+import io.lograft.server.assembly.ControllerAssembly;
+import io.lograft.server.assembly.OpenBroker;
 import io.lograft.server.bridge.RecoveredReplicas;
-import io.lograft.server.bridge.TopicCatalogFeed;
-import io.lograft.server.service.GrpcFrontEnd;
+import io.lograft.server.options.LiveOptions;
+import io.lograft.server.options.Machine;
+import io.lograft.server.options.NodeOptions;
+import io.lograft.server.options.OptionsException;
 import io.lograft.torture.sim.kafka.AcceptedConnection;
 import io.lograft.torture.sim.kafka.SimulatedWire;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/** A voter that is a broker too, wired as {@code server} wires it, over simulated parts; a life after the other. */
+/** A voter that is a broker too, built by the assembly of a real node over simulated parts. Each restart is a new incarnation. */
 final class SimulatedNode {
     private static final int JOURNAL_PER_MILLE = 750;
 
     /** Small, so that the files fill up and are reused. */
     private static final int JOURNAL_FILE_BYTES = 32 << 10;
 
-    private static final SessionSettings SESSIONS = SessionSettings.DEFAULTS;
+    private static final long HEAP_BYTES = 1L << 30;
     private static final long IN_FLIGHT_BYTES = 4 << 20;
 
     private final SimulatedCluster cluster;
@@ -83,7 +73,8 @@ final class SimulatedNode {
     private ControllerEndpoint endpoint;
     private MetadataView view;
     private NodeDataPlane dataPlane;
-    private RemoteStorage remote = RemoteStorage.ABSENT;
+    private BrokerLifecycle lifecycle;
+    private RemoteStorage remote;
     private NodeMemory memory;
     private List<SimLoop> dataLoops = List.of();
     private String incarnation;
@@ -192,7 +183,7 @@ final class SimulatedNode {
         start();
     }
 
-    /** A new life of the process. */
+    /** Starts a new incarnation of the process. */
     void start() {
         int life = node.life();
         List<SimLoop> data = new ArrayList<>();
@@ -200,165 +191,121 @@ final class SimulatedNode {
             data.add(node.newDataLoop("data-" + i));
         }
         dataLoops = data;
+        NodeOptions options = options();
         Net net = cluster.network().net(node);
         SimNetServer nodePort = cluster.network().server(node, nodeAddress(), data);
-        serveVoter(nodePort, net);
-        SimLoop intake = node.newLoop("intake");
-        MetadataView newView = new MetadataView(intake);
-        RecoveredReplicas replicas = new RecoveredReplicas();
-        BrokerSession session = new BrokerSession(
-                profile(),
+        BrokerPlatform platform = platform(net);
+        startController(options, nodePort, platform);
+
+        // Some incarnations run without a journal, as below its feature level.
+        boolean journals = node.rng("journal").chance(JOURNAL_PER_MILLE) || cluster.needsEvictedState();
+        BrokerAssembly assembly = new BrokerAssembly(
+                new BrokerSettings(options, cluster.dataPlaneOptions(id), journals ? JOURNAL_FILE_BYTES : 0),
+                platform,
+                features(platform));
+        RecoveredReplicas replicas = assembly.replicas();
+        lifecycle = new BrokerLifecycle(
+                assembly,
+                "",
                 () -> new BrokerStorage(List.of(disk.directoryIdBytes()), 0, replicas.all(), replicas.histories()),
-                cluster.voters(),
-                net,
-                node.newLoop("liveness"),
-                intake,
-                node.rng("session"),
-                SESSIONS,
-                new Silent(),
-                (delta, complete) -> newView.publish(delta));
-        session.serve(nodePort);
-        DeferredServices deferred = new DeferredServices();
-        deferred.defer(nodePort, Rpc.REPLICATE);
-        deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
-        deferred.defer(nodePort, Rpc.LINK_PROGRESS);
-        deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);
-        deferred.defer(nodePort, Rpc.COPIED_OFFSETS);
-        if (cluster.runsGateways()) {
-            List.of(Rpc.PRODUCE, Rpc.FETCH, Rpc.LEASE, Rpc.WATCH_METADATA, Rpc.JOIN_GROUP)
-                    .forEach(type -> deferred.defer(nodePort, type));
-            GrpcFrontEnd.GATEWAY_CALLS.forEach(type -> deferred.defer(nodePort, type));
-        }
+                new Silent());
+        lifecycle.serve(nodePort);
         nodePort.start();
-        view = newView;
-        session.startFollowing();
-        disk.open(session.incarnation(), store -> {
+        view = assembly.view();
+        lifecycle.session().startFollowing();
+        disk.open(lifecycle.session().incarnation(), store -> {
             if (node.lives(life)) {
-                serve(store, session, replicas, deferred, data, intake, net);
+                serve(store, options, platform);
             }
         });
     }
 
-    private void serveVoter(SimNetServer nodePort, Net net) {
-        SimLoop loop = node.newLoop("controller");
-        endpoint =
-                new ControllerEndpoint(id, loop, node.newLoop("feed"), node.clock(), node.rng("topics"), net, SESSIONS);
+    private NodeOptions options() {
+        List<String> overrides = List.of(
+                "node.id=" + id,
+                "advertised.host=" + node.name(),
+                "quorum.voters=" + cluster.voters(),
+                "rack=" + cluster.rack(id),
+                "data.loops=" + loopCount);
+        try {
+            return NodeOptions.read(
+                    null,
+                    Map.of(),
+                    overrides,
+                    Path.of("/"),
+                    new Machine(HEAP_BYTES, HEAP_BYTES, HEAP_BYTES, 2 * loopCount));
+        } catch (OptionsException refused) {
+            throw new IllegalStateException(refused);
+        }
+    }
+
+    private BrokerPlatform platform(Net net) {
+        SimLoop background = node.newLoop("background");
+        return new BrokerPlatform(
+                new BrokerPlatform.Loops(
+                        dataLoops,
+                        node.newLoop("intake"),
+                        node.newLoop("liveness"),
+                        node.newLoop("planner"),
+                        background,
+                        node.newLoop("monitoring")),
+                BrokerPlatform.Nets.all(net),
+                node.rng("broker"),
+                // The response pool is small enough that fetches wait for each other.
+                new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES),
+                Authorizer.ALLOW_ALL,
+                UnaryOperator.identity(),
+                BrokerPlatform.Observers.NONE);
+    }
+
+    private void startController(NodeOptions options, SimNetServer nodePort, BrokerPlatform platform) {
+        ControllerAssembly assembly = new ControllerAssembly(
+                options,
+                node.newLoop("controller"),
+                node.newLoop("feed"),
+                platform.nets().control(),
+                node.rng("controller"));
+        endpoint = assembly.endpoint();
         endpoint.serve(nodePort);
-        Balancer balancer = new Balancer(loop, node.newLoop("planner"), (image, asking, then) -> then.accept(Map.of()));
-        Controller controller = new Controller(
-                id,
-                loop,
-                cluster.quorum().newLog(id, node),
-                node.rng("controller"),
-                ControllerSettings.DEFAULTS,
-                List.of(endpoint, balancer));
-        endpoint.attach(controller);
-        balancer.attach(controller);
-        controller.start();
+        assembly.open(
+                        cluster.quorum().newLog(id, node),
+                        platform.loops().planner(),
+                        platform.nets().disks())
+                .start();
     }
 
-    private BrokerProfile profile() {
-        return new BrokerProfile(id, "", clientAddress(), nodeAddress(), cluster.rack(id));
+    /** The features of a real broker, in its order, on simulated connections and stores. */
+    private List<Feature> features(BrokerPlatform platform) {
+        boolean oldSource = LinkSimulation.hasOldSource(node.seed()) && !cluster.isSourceUpgraded();
+        Source.Factory sources = (bootstrap, properties) -> new KafkaSource(
+                new SimulatedWire(platform.nets().clients(), platform.loops().background(), oldSource), bootstrap);
+        Executor workers =
+                cluster.store() == null ? Runnable::run : cluster.store().workers(node);
+        remote = new RemoteStorage(cluster.store(), SimulatedStore.SETTINGS, workers, workers, node.rng("objects"));
+        return List.of(
+                new QueuesFeature(),
+                new Links(host -> sources, host -> new NoSchemas()),
+                new Tiers(new TierResources(remote, "simulated", url -> cluster.restorable(), () -> {})),
+                new Registry(SchemaResources.on(platform.loops().planner())));
     }
 
-    private void serve(
-            LogStore store,
-            BrokerSession session,
-            RecoveredReplicas replicas,
-            DeferredServices deferred,
-            List<SimLoop> data,
-            SimLoop intake,
-            Net net) {
-        replicas.recovered(store, List.of(disk.real()));
-        NodeDataPlane made = new NodeDataPlane(
-                cluster.dataPlaneOptions(id),
-                data,
-                store,
-                net,
-                new ControllerMailbox(session::control, replicas, intake),
-                session::lastContactMs);
-        made.serveReplication(deferred);
-        remote = remoteStorage();
-        made.useRemoteStorage(remote);
-        incarnation = Base64.getUrlEncoder().withoutPadding().encodeToString(session.incarnation());
+    private void serve(LogStore store, NodeOptions options, BrokerPlatform platform) {
+        incarnation = lifecycle.incarnation();
         disk.registeredBy(incarnation);
-        DataPlaneFeed feed = new DataPlaneFeed(new BrokerId(id), incarnation, update -> {
-            made.apply(update);
-            if (update.complete()) {
-                session.ready();
-            }
-        });
-        // Some lives run without a journal, as below its feature level.
-        if (node.rng("journal").chance(JOURNAL_PER_MILLE) || cluster.needsEvictedState()) {
-            JournalSwitch journal = new JournalSwitch(store, JOURNAL_FILE_BYTES);
-            view.watch(journal, journal::begin);
-        }
-        TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
-        view.watch(topics, topics::begin);
-        view.watch(feed, feed::begin);
-        DirectoryMarks marks = new DirectoryMarks(id, incarnation, List.of(disk.real()), session::control, intake);
-        view.watch(marks, marks::check);
-        CatchUpFeed catchUp = new CatchUpFeed(id, made::throttleCatchUp);
-        view.watch(catchUp, catchUp::begin);
-        dataPlane = made;
-        SimNetServer clientPort = cluster.network().server(node, clientAddress(), data);
-        BrokerApi broker = requests(made, session, intake, net);
-        broker.servePeers(deferred);
-        if (cluster.runsLinks()) {
-            SimLoop loop = node.newLoop("links");
-            boolean oldSource = LinkSimulation.hasOldSource(node.seed()) && !cluster.isSourceUpgraded();
-            Source.Factory sources =
-                    (bootstrap, properties) -> new KafkaSource(new SimulatedWire(net, loop, oldSource), bootstrap);
-            broker.links().start(new LinkResources(id, loop, made, sources, new NoSchemas()), deferred);
-            broker.tiers().start(new TierResources(id, loop, remote, "simulated", url -> cluster.restorable()));
-        }
-        GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, Listener.DEFAULT);
-        frontEnd.serveClients(clientPort);
-        if (cluster.runsGateways()) {
-            new GrpcFrontEnd(broker, Listener.NODE).serveGateways(deferred);
-            GatewaySettings settings = new GatewaySettings(
-                    List.of(nodeAddress()), IN_FLIGHT_BYTES, memory.subscriberResponses(), (int) IN_FLIGHT_BYTES);
-            new Gateway(settings, (principal, subject, host) -> net, false, node.rng("gateway"), new Uncounted())
-                    .serve(
-                            clientPort,
-                            frontEnd.acceptor(Rpc.INIT_PRODUCER),
-                            broker.partitions().schemas()::check,
-                            frontEnd::reserveState);
-        }
-        AcceptedConnection.serve(
-                clientPort, new KafkaFrontEnd(broker, id, Listener.DEFAULT, (api, latencyNs, error) -> {}));
+        OpenBroker broker = lifecycle.open(store, List.of(disk.real()), new LiveOptions(options, () -> {}));
+        dataPlane = broker.dataPlane();
+        memory = platform.memory();
+        SimNetServer clientPort = cluster.network().server(node, clientAddress(), dataLoops);
+        broker.serveGrpc(clientPort, Listener.DEFAULT);
+        AcceptedConnection.serve(clientPort, broker.kafka().apply(Listener.DEFAULT));
         clientPort.start();
-        session.startSession();
+        lifecycle.session().startSession();
         serving = true;
     }
 
     /** Those that it leads. */
     List<PartitionStatus> tieredPartitions() {
         return dataPlane != null && node.isAlive() ? remote.partitions() : List.of();
-    }
-
-    private RemoteStorage remoteStorage() {
-        if (cluster.store() == null) {
-            return RemoteStorage.ABSENT;
-        }
-        Executor workers = cluster.store().workers(node);
-        return new RemoteStorage(cluster.store(), SimulatedStore.SETTINGS, workers, workers, node.rng("objects"));
-    }
-
-    private BrokerApi requests(NodeDataPlane plane, BrokerSession session, SimLoop intake, Net net) {
-
-        // The response pool is small enough that fetches wait for each other.
-        memory = new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES);
-        RequestChain chain =
-                new RequestChain(Authorizer.ALLOW_ALL, Quotas.UNLIMITED, memory, new ChangeLog(view), new Uncounted());
-        ClusterAccess access = new ClusterAccess(
-                view,
-                session::control,
-                net,
-                (image, asking, then) -> then.accept(Map.of()),
-                cluster::nodeIds,
-                cluster::nodeIds);
-        return new BrokerApi(chain, plane, access, intake, intake);
     }
 
     private void gone() {
@@ -392,13 +339,5 @@ final class SimulatedNode {
         public void onControllerGone(int nodeId) {
             endpoint.controllerGone(nodeId);
         }
-    }
-
-    private static final class Uncounted implements RequestListener {
-        @Override
-        public void onAnswered(RequestKind kind, long latencyNs, ErrorCode error) {}
-
-        @Override
-        public void onBytes(RequestKind kind, long bytes) {}
     }
 }

@@ -5,7 +5,7 @@ import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.dataplane.tier.RemoteSettings;
+import io.lograft.features.tiering.partition.RemoteSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

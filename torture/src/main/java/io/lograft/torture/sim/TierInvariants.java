@@ -8,7 +8,7 @@ import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaState;
-import io.lograft.dataplane.tier.PartitionObjects;
+import io.lograft.features.tiering.partition.PartitionObjects;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import io.lograft.proto.tier.v1.Page;

@@ -6,7 +6,7 @@ import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaState;
-import io.lograft.dataplane.tier.PartitionObjects;
+import io.lograft.features.tiering.partition.PartitionObjects;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.tier.v1.Manifest;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.request.Messages;
-import io.lograft.dataplane.tier.PartitionObjects;
+import io.lograft.features.tiering.partition.PartitionObjects;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterConfigRequest;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.TopicId;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.dataplane.tier.Bucket;
-import io.lograft.dataplane.tier.PartitionObjects;
-import io.lograft.dataplane.tier.RemoteStorage;
+import io.lograft.features.tiering.partition.Bucket;
+import io.lograft.features.tiering.partition.PartitionObjects;
+import io.lograft.features.tiering.partition.RemoteStorage;
 import io.lograft.proto.tier.v1.MetadataBackup;
 import org.junit.jupiter.api.Test;
 

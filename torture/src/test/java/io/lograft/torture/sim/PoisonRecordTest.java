@@ -41,7 +41,7 @@ class PoisonRecordTest {
     private static final long RESTART_MS = 5_000;
 
     private final SimScheduler scheduler = new SimScheduler(1);
-    private final Region region = new Region(SimulatedCluster.withGateways(scheduler), 'q');
+    private final Region region = new Region(new SimulatedCluster(scheduler, false), 'q');
     private final Set<Place> handled = new HashSet<>();
     private final Set<Integer> attemptsOfOthers = new HashSet<>();
     private int lastAttemptOfPoison;

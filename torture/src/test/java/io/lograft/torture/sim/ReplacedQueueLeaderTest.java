@@ -30,7 +30,7 @@ class ReplacedQueueLeaderTest {
     private static final long CUT_OFFSET = 50;
 
     private final SimScheduler scheduler = new SimScheduler(1);
-    private final Region region = new Region(SimulatedCluster.withGateways(scheduler), 'q');
+    private final Region region = new Region(new SimulatedCluster(scheduler, false), 'q');
 
     /** By offset, the event in which it was first decided. */
     private final Map<Long, Long> delivered = new TreeMap<>();

@@ -29,7 +29,6 @@ class TieredQueueTest {
 
     @Test
     void aSlowReadOfOnePartitionShortensNoLockInAnother() {
-        region.cluster().enableGateways();
         // A lost packet is sent again after 200 ms, which is all that the worker leaves of a lock.
         region.cluster().network().lossPerMille(0);
         scheduler.afterEachEvent(region.invariants()::check);

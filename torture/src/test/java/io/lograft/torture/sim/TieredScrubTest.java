@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ObjectStore.Versioned;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.dataplane.tier.PartitionObjects;
-import io.lograft.dataplane.tier.PartitionStatus;
+import io.lograft.features.tiering.partition.PartitionObjects;
+import io.lograft.features.tiering.partition.PartitionStatus;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterConfigRequest;

@@ -9,7 +9,7 @@ import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.Timer;
-import io.lograft.kafka.source.Wire;
+import io.lograft.features.links.kafka.Wire;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

@@ -1,5 +1,0 @@
-/** Cluster links: copies of another cluster's topics, with its offsets. See docs/design/links.md. All state is owned by one loop. */
-@NullMarked
-package io.lograft.broker.link;
-
-import org.jspecify.annotations.NullMarked;

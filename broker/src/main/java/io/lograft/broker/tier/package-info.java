@@ -1,5 +1,0 @@
-/** The parts of tiered storage that belong to no partition: the check of the store, backups of metadata and group offsets, and the restore. */
-@NullMarked
-package io.lograft.broker.tier;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tiered storage: uploads, reads and deletes the records of partitions in an object store. See {@code docs/design/tiered-storage.md}. */
-@NullMarked
-package io.lograft.dataplane.tier;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** How metrics and health checks are declared and reported. */
+@NullMarked
+package io.lograft.features.api.monitoring;
+
+import org.jspecify.annotations.NullMarked;

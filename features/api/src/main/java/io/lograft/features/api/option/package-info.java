@@ -1,0 +1,5 @@
+/** How a node's options are declared and read. */
+@NullMarked
+package io.lograft.features.api.option;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,62 @@
+package io.lograft.features.queues.delivery;
+
+import io.lograft.base.Net;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.coordinator.ShareStates;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.dataplane.DataPlane;
+import io.lograft.features.queues.window.Window;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.PartitionImage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What queues use of their node. Thread-safe.
+ *
+ * @param net reaches node ports as this node
+ * @param windows the number of open windows, which share a part of the connections' pool
+ * @param grownBytes what they are charged for beyond {@link #WINDOW_BYTES}
+ */
+record QueueNode(
+        DataPlane dataPlane,
+        MetadataView view,
+        ShareStates states,
+        Net net,
+        NodeMemory memory,
+        AtomicInteger windows,
+        AtomicLong grownBytes,
+        QueueStarts starts) {
+    /** An unfinished record with its batch and its entry by key. */
+    static final int SLOT_BYTES = 128;
+
+    /** A window may always hold this many records; it is charged for them when it opens. */
+    static final int SLOTS_MIN = 32;
+
+    static final int WINDOW_BYTES = 2_048 + SLOTS_MIN * SLOT_BYTES;
+
+    ClusterImage image() {
+        return view.image();
+    }
+
+    /** Whether every node knows suspects, and starts that are stored for a whole topic. */
+    boolean hasRetryFormats() {
+        return image().level().number() >= FeatureLevel.QUEUE_RETRIES;
+    }
+
+    /** How many records a window may hold now: its setting, or its equal part of a third of the pool, as far as other windows have left that free. */
+    int capacity(Window window) {
+        long third = memory.connections().bytesMax() / 3;
+        long share = third / Math.max(1, windows.get()) / SLOT_BYTES;
+        long available = window.size() + Math.max(0, third - grownBytes.get()) / SLOT_BYTES;
+        return (int) Math.min(window.settings().windowRecords(), Math.max(SLOTS_MIN, Math.min(share, available)));
+    }
+
+    /** -1 unless this node leads the partition. */
+    int leaderEpoch(TopicIdPartition id) {
+        PartitionImage partition = image().partition(id);
+        return partition != null && partition.leader() == dataPlane.brokerId() ? partition.leaderEpoch() : -1;
+    }
+}

@@ -1,0 +1,150 @@
+package io.lograft.features.queues.delivery;
+
+import io.lograft.base.Timer;
+import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.features.queues.window.Taken;
+import io.lograft.proto.batch.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the batches that hold some records. Its caller has reserved their size. Used once, on the partition's loop. */
+final class TakenRead implements FetchSubscription.Reader {
+    private static final String NO_MEMORY = "response.bytes.max is used up";
+
+    private static final long TIMEOUT_MS = 10_000;
+
+    /**
+     * What was found.
+     *
+     * @param failure empty unless the read failed
+     * @param batches one to a buffer
+     * @param missing records that compaction has removed
+     * @param logStartOffset above 0 if the read failed because retention has deleted records
+     */
+    record Result(
+            String failure,
+            List<ByteBuffer> batches,
+            List<Taken.Delivery> found,
+            List<Taken.Delivery> missing,
+            long logStartOffset) {
+        boolean failed() {
+            return !failure.isEmpty();
+        }
+
+        boolean lackedMemory() {
+            return failure.equals(NO_MEMORY);
+        }
+    }
+
+    private final Leadership led;
+    private final Taken taken;
+    private final ReadMemory memory;
+    private final Consumer<Result> then;
+    private final List<ByteBuffer> batches = new ArrayList<>();
+    private final List<Taken.Delivery> found = new ArrayList<>();
+    private final List<Taken.Delivery> missing = new ArrayList<>(0);
+    private final Timer deadline;
+    private @Nullable FetchSubscription source;
+    private int next;
+    private int bytesLeft;
+
+    // Guarded by this.
+    private int givenUpBytes;
+    private boolean done;
+
+    private TakenRead(Leadership led, Taken taken, ReadMemory memory, Consumer<Result> then) {
+        this.led = led;
+        this.taken = taken;
+        this.memory = memory;
+        this.then = then;
+        this.bytesLeft = taken.bytes();
+        this.deadline =
+                led.loop().schedule(TIMEOUT_MS, () -> finish("the read took more than " + TIMEOUT_MS + " ms", -1));
+    }
+
+    static void start(Leadership led, Taken taken, ReadMemory memory, Consumer<Result> then) {
+        new TakenRead(led, taken, memory, then).read();
+    }
+
+    private void read() {
+        if (!done) {
+            source = led.subscribe(taken.records().get(next).offset(), false);
+            source.read(Math.max(1, bytesLeft), this);
+        }
+    }
+
+    @Override
+    public void onBatches(List<ByteBuffer> read, long nextOffset, long highWatermark, long logStartOffset) {
+        RecordBatch batch = new RecordBatch();
+        for (ByteBuffer buffer : read) {
+            for (int at = buffer.position(); at < buffer.limit(); at = batch.endPosition()) {
+                take(batch.wrap(buffer, at));
+            }
+        }
+        if (next == taken.records().size()) {
+            finish("", -1);
+        } else {
+            led.loop().execute(this::read);
+        }
+    }
+
+    private void take(RecordBatch batch) {
+        int first = next;
+        long nextOffset = batch.nextOffset();
+        while (next < taken.records().size() && taken.records().get(next).offset() < nextOffset) {
+            next++;
+        }
+        bytesLeft -= batch.sizeInBytes();
+        (batch.recordCount() == 0 ? missing : found).addAll(taken.records().subList(first, next));
+        if (next > first && batch.recordCount() > 0) {
+            batches.add(batch.buffer().slice(batch.position(), batch.sizeInBytes()));
+        }
+    }
+
+    @Override
+    public boolean readsAgain(long nextOffset) {
+        return taken.records().get(taken.records().size() - 1).offset() + 1 < nextOffset;
+    }
+
+    @Override
+    public synchronized void onParked() {
+        if (givenUpBytes == 0 && bytesLeft > 0) {
+            givenUpBytes = bytesLeft;
+            memory.giveUp(givenUpBytes);
+        }
+    }
+
+    @Override
+    public synchronized boolean reserve(int bytes) {
+        if (givenUpBytes > 0 && !done && memory.takeBack(givenUpBytes)) {
+            givenUpBytes = 0;
+        }
+        return givenUpBytes == 0;
+    }
+
+    @Override
+    public void onNoMemory() {
+        finish(NO_MEMORY, -1);
+    }
+
+    @Override
+    public void onEnd(FetchSubscription.End end) {
+        finish(end.message().isEmpty() ? end.error().text() : end.message(), end.logStartOffset());
+    }
+
+    private void finish(String failure, long logStartOffset) {
+        synchronized (this) {
+            if (done) {
+                return;
+            }
+            done = true;
+        }
+        deadline.cancel();
+        Objects.requireNonNull(source).close();
+        then.accept(new Result(failure, batches, found, missing, logStartOffset));
+    }
+}

@@ -1,0 +1,226 @@
+package io.lograft.features.queues.delivery;
+
+import io.lograft.base.LograftException;
+import io.lograft.base.Timer;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.features.queues.window.Window;
+import io.lograft.proto.batch.DeliveryDelay;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordDecompressor;
+import io.lograft.proto.batch.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Fills a window from the log, with each record's key hash and delay. Holds no record beyond its call. Owned by the partition's loop. */
+final class WindowScan implements FetchSubscription.Reader {
+    private static final int BYTES_MIN = 16 << 10;
+    private static final int BYTES_MAX = 1 << 20;
+    private static final long RETRY_MS = 100;
+
+    /** How long a batch waits for room for all of its records. Its parts would each be scanned, fetched and sent as the whole batch. */
+    private static final long SPLIT_AFTER_MS = 50;
+
+    /** Longer keys that share this prefix and their length are taken for one key. */
+    private static final int KEY_BYTES_MAX = 256;
+
+    private final Leadership led;
+    private final Window window;
+    private final Runnable onScanned;
+    private final MemoryPool.Reservation memory;
+    private final RecordPart key = new RecordPart(KEY_BYTES_MAX, DeliveryDelay.HEADER);
+    private @Nullable FetchSubscription source;
+    private boolean readCommitted;
+    private long recordBytes = 256;
+
+    /** The last batch that waited for room, and the room that it still waits for. */
+    private long postponedOffset = -1;
+
+    private int awaitedRoom;
+    private Timer splitTimer = () -> {};
+
+    // Guarded by this.
+    private int askedBytes;
+    private boolean closed;
+
+    private boolean full;
+
+    WindowScan(Leadership led, Window window, Runnable onScanned) {
+        this.led = led;
+        this.window = window;
+        this.onScanned = onScanned;
+        this.memory = led.node().memory().responses().newReservation();
+    }
+
+    /** Reads on if there is room. A few free places wait for more while the workers have records, since a batch is decompressed as a whole. */
+    void goOn() {
+        if (source != null && readCommitted != window.settings().readCommitted()) {
+            // A parked read has the old bound. One in progress is dropped.
+            source.close();
+            source = null;
+            memory.release();
+        }
+        int capacity = led.node().capacity(window);
+        if (source == null && window.room(capacity) >= awaitedRoom && hasRoom(window, capacity)) {
+            awaitedRoom = 0;
+            splitTimer.cancel();
+            readCommitted = window.settings().readCommitted();
+            source = led.subscribe(window.scanOffset(), readCommitted);
+            read();
+        }
+    }
+
+    static boolean hasRoom(Window window, int capacity) {
+        int room = window.room(capacity);
+        return room > 0 && (room >= capacity / 4 || window.hasUnread() || !window.hasDeliverable());
+    }
+
+    private void read() {
+        long wanted = recordBytes * window.room(led.node().capacity(window));
+        Objects.requireNonNull(source).read((int) Math.max(BYTES_MIN, Math.min(BYTES_MAX, wanted)), this);
+    }
+
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        memory.release();
+        splitTimer.cancel();
+        if (source != null) {
+            source.close();
+        }
+    }
+
+    @Override
+    public synchronized boolean reserve(int bytes) {
+        askedBytes = bytes;
+        return !closed && memory.tryGrowTo(bytes);
+    }
+
+    @Override
+    public boolean readsAgain(long nextOffset) {
+        return true;
+    }
+
+    @Override
+    public void onParked() {
+        memory.release();
+    }
+
+    @Override
+    public synchronized void onNoMemory() {
+        FetchSubscription asking = source;
+        Runnable again = () -> led.schedule(0, () -> {
+            if (Objects.equals(source, asking)) {
+                read();
+            }
+        });
+        memory.release();
+        if (memory.reserve(askedBytes, again)) {
+            again.run();
+        }
+    }
+
+    @Override
+    public void onBounds(long highWatermark, long lastStableOffset, long logStartOffset) {
+        window.dropBelow(logStartOffset);
+    }
+
+    @Override
+    public void onBatches(List<ByteBuffer> batches, long nextOffset, long highWatermark, long logStartOffset) {
+        int capacity = led.node().capacity(window);
+        RecordBatch batch = new RecordBatch();
+        full = false;
+        for (ByteBuffer buffer : batches) {
+            for (int at = buffer.position(); at < buffer.limit() && !full; at = batch.endPosition()) {
+                scan(batch.wrap(buffer, at), capacity);
+            }
+        }
+        memory.release();
+        source = null;
+        onScanned.run();
+    }
+
+    /** Returns whether the batch is left for later. Each waits at most once. */
+    private boolean postpone(RecordBatch batch, int capacity) {
+        if (batch.baseOffset() != window.scanOffset()
+                || batch.baseOffset() == postponedOffset
+                || !window.willHaveRoomFor(batch.recordCount(), capacity)) {
+            return false;
+        }
+        postponedOffset = batch.baseOffset();
+        awaitedRoom = batch.recordCount();
+        splitTimer = led.schedule(SPLIT_AFTER_MS, () -> {
+            awaitedRoom = 0;
+            onScanned.run();
+        });
+        return true;
+    }
+
+    private void scan(RecordBatch batch, int capacity) {
+        if (postpone(batch, capacity)) {
+            full = true;
+            return;
+        }
+        window.beginBatch(
+                batch.baseOffset(), batch.nextOffset(), batch.sizeInBytes(), readCommitted && batch.recordCount() == 0);
+        if (!batch.isControl() && batch.recordCount() > 0 && batch.nextOffset() > window.scanOffset()) {
+            recordBytes = 1L + batch.sizeInBytes() / batch.recordCount();
+            try {
+                led.here
+                        .scanner()
+                        .scan(
+                                batch,
+                                RecordDecompressor.DEFAULT_LIMIT_BYTES,
+                                key,
+                                null,
+                                (offset, timestampMs, hasKey) ->
+                                        add(offset, hasKey ? keyHash() : 0, notBeforeMs(timestampMs), capacity));
+            } catch (LograftException unreadable) {
+                // The workers may be able to read it.
+                for (long offset = Math.max(batch.baseOffset(), window.scanOffset());
+                        offset < batch.nextOffset() && !full;
+                        offset++) {
+                    add(offset, 0, 0, capacity);
+                }
+            }
+        }
+        if (!full) {
+            window.skipTo(batch.nextOffset());
+        }
+        window.endBatch(batch.leaderEpoch());
+    }
+
+    private boolean add(long offset, int keyHash, long notBeforeMs, int capacity) {
+        full = !window.add(offset, keyHash, notBeforeMs, capacity);
+        return !full;
+    }
+
+    private int keyHash() {
+        int hash = 31 * key.bytes().hashCode() + key.length();
+        return hash == 0 ? 1 : hash;
+    }
+
+    private long notBeforeMs(long timestampMs) {
+        ByteBuffer header = key.header();
+        long delayMs = header == null ? 0 : DeliveryDelay.parse(header);
+        // A timestamp in the future must not lengthen the delay beyond the retention.
+        return delayMs <= 0 ? 0 : Math.min(timestampMs, led.nowMs()) + delayMs;
+    }
+
+    @Override
+    public void onEnd(FetchSubscription.End end) {
+        FetchSubscription ended = source;
+        boolean deleted = end.logStartOffset() > window.scanOffset();
+        memory.release();
+        window.dropBelow(end.logStartOffset());
+        led.schedule(deleted ? 0 : RETRY_MS, () -> {
+            if (Objects.equals(source, ended)) {
+                source = null;
+                onScanned.run();
+            }
+        });
+    }
+}

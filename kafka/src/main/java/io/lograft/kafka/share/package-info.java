@@ -1,5 +1,0 @@
-/** ShareFetch and ShareAcknowledge (KIP-932), on the broker's share sessions. */
-@NullMarked
-package io.lograft.kafka.share;
-
-import org.jspecify.annotations.NullMarked;

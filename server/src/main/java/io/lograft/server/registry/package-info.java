@@ -1,5 +1,0 @@
-/** Confluent's REST API for the schema registry, as a translation to the gRPC calls. */
-@NullMarked
-package io.lograft.server.registry;
-
-import org.jspecify.annotations.NullMarked;

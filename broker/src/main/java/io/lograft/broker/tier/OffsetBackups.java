@@ -26,6 +26,9 @@ final class OffsetBackups {
 
     private final TierCluster cluster;
 
+    /** When unchanged offsets are written again, in case the store has lost them. */
+    private long rewriteAtMs = Long.MIN_VALUE;
+
     /** Hashes of the offsets that were written last, by partition of the offsets topic. */
     private final Map<Integer, UUID> written = new HashMap<>();
 
@@ -36,7 +39,11 @@ final class OffsetBackups {
     }
 
     CompletableFuture<Void> run() {
-
+        long nowMs = cluster.loop().clock().monotonicMs();
+        if (nowMs >= rewriteAtMs) {
+            rewriteAtMs = nowMs + cluster.node().storage().settings().scrubIntervalMs();
+            written.clear();
+        }
         TopicImage before = cluster.image().topic(GroupCoordinator.TOPIC);
         if (before == null) {
             return Steps.done();

@@ -72,12 +72,26 @@ record StoreCheck(TierCluster cluster) {
                 });
     }
 
-    /** Whether another cluster has taken the prefix since the check. */
-    CompletableFuture<Boolean> isTaken() {
+    /** The ID of the cluster that has the prefix now; empty if the marker is lost or damaged. */
+    CompletableFuture<Optional<String>> owner() {
         return cluster.bucket()
                 .readIfUsable(MARKER, StoreMarker.parser())
-                .thenApply(found -> found.isPresent()
-                        && !found.get().getClusterId().equals(cluster.image().clusterId()));
+                .thenApply(found -> found.map(StoreMarker::getClusterId));
+    }
+
+    CompletableFuture<Boolean> hasMetadata() {
+        return cluster.bucket()
+                .readIfUsable(Backups.METADATA, MetadataBackup.parser())
+                .thenApply(Optional::isPresent);
+    }
+
+    /** Writes a lost marker again, unless the store has one by then. */
+    CompletableFuture<Void> markAgain(String storeId) {
+        StoreMarker marker = StoreMarker.newBuilder()
+                .setClusterId(cluster.image().clusterId())
+                .setStoreId(storeId)
+                .build();
+        return cluster.bucket().replace(MARKER, marker, null).thenRun(() -> {});
     }
 
     private CompletableFuture<StoreMarker> mark(Bucket bucket, ClusterImage image) {

@@ -3,7 +3,9 @@ package io.lograft.broker.tier;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.background.ControllerChanges;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.Links;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
@@ -13,6 +15,7 @@ import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.TierChange;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +51,14 @@ record TierCluster(
                 throw new LograftException(ErrorCode.NO_CONTROLLER, "the controller did not respond; retry");
             }
             return image();
+        });
+    }
+
+    /** Returns -1 for a deleted partition. From any thread. */
+    CompletableFuture<Integer> currentLeaderEpoch(TopicIdPartition id) {
+        return Steps.done().thenComposeAsync(nothing -> currentImage(), loop()).thenApply(image -> {
+            PartitionImage partition = image.partition(id);
+            return partition == null ? -1 : partition.leaderEpoch();
         });
     }
 

@@ -47,6 +47,9 @@ public final class Tiers {
     // Owned by the cluster's loop.
     private String storeId = "";
 
+    /** Whether the store has lacked both its marker and its metadata. It may then be another one, such as an empty mount point. */
+    private boolean foundEmpty;
+
     private record Jobs(
             Backups backups,
             OffsetBackups offsets,
@@ -81,6 +84,7 @@ public final class Tiers {
     public void start(TierResources node) {
         TierCluster started = local.apply(node);
         cluster = started;
+        node.storage().setLeaderEpochs(started::currentLeaderEpoch);
         node.loop().execute(() -> tick(started, new Jobs(started)));
     }
 
@@ -132,13 +136,22 @@ public final class Tiers {
 
     /** In another cluster's prefix, a backup would overwrite that cluster's, and delete its topics. */
     private CompletableFuture<Void> requireOwned(TierCluster own) {
-        return new StoreCheck(own).isTaken().thenAccept(taken -> {
-            if (taken) {
+        StoreCheck check = new StoreCheck(own);
+        return check.owner().thenCompose(owner -> {
+            if (owner.isPresent() && !owner.get().equals(own.image().clusterId())) {
                 storeId = "";
                 refuse(own, "another cluster has taken it; give each cluster its own prefix");
                 throw new LograftException(
                         ErrorCode.INVALID_CONFIG, own.node().storage().obstacle());
             }
+            if (owner.isPresent()) {
+                foundEmpty = false;
+                return Steps.done();
+            }
+            return check.hasMetadata().thenCompose(hasMetadata -> {
+                foundEmpty |= !hasMetadata;
+                return foundEmpty || storeId.isEmpty() ? Steps.done() : check.markAgain(storeId);
+            });
         });
     }
 

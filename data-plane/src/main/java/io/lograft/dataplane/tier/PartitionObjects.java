@@ -70,7 +70,10 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
         }
         if (found.isPresent() && remembered.getExtentsCount() > 0 && before.getLeaderEpoch() < leaderEpoch) {
             // After the loss of the manifest, an earlier leader has written its own copy.
-            return replace(remembered.toBuilder(), found.get().version());
+            // Replicas that have read that copy accept only a higher revision.
+            long revision = Math.max(remembered.getRevision(), before.getRevision());
+            return replace(
+                    remembered.toBuilder().setRevision(revision), found.get().version());
         }
         Manifest.Builder claimed = before.toBuilder().setLeaderEpoch(leaderEpoch);
         return found.isPresent() ? replace(claimed, found.get().version()) : create(claimed, remembered);

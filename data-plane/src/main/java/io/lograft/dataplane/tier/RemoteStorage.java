@@ -8,6 +8,7 @@ import io.lograft.base.real.SystemRng;
 import io.lograft.proto.tier.v1.Extent;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -37,6 +38,13 @@ public final class RemoteStorage {
     private final AtomicLong scrubTurnMs = new AtomicLong(Long.MIN_VALUE);
     private final LongAdder repairs = new LongAdder();
     private volatile String obstacle;
+    private volatile LeaderEpochs leaderEpochs =
+            id -> CompletableFuture.failedFuture(Async.notReady("the node is starting"));
+
+    /** Asks the controller for a partition's present leader epoch, which is -1 if it is deleted. Called on any thread. */
+    public interface LeaderEpochs {
+        CompletableFuture<Integer> current(TopicIdPartition id);
+    }
 
     /** The store is not used until {@link #setObstacle} says that it is the cluster's. */
     public RemoteStorage(
@@ -80,6 +88,14 @@ public final class RemoteStorage {
 
     public void setObstacle(String reason) {
         obstacle = reason;
+    }
+
+    public void setLeaderEpochs(LeaderEpochs source) {
+        leaderEpochs = source;
+    }
+
+    LeaderEpochs leaderEpochs() {
+        return leaderEpochs;
     }
 
     public RemoteSettings settings() {

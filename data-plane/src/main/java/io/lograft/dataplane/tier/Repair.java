@@ -59,7 +59,14 @@ final class Repair {
 
     private CompletableFuture<Boolean> addBlock() {
         return objects.blockAt(manifest, offset).thenCompose(found -> {
-            Extent block = found.filter(each -> each.getObject().equals(object)).orElseThrow(this::differs);
+            Extent block = found.orElseThrow(this::differs);
+            if (!block.getObject().equals(object)) {
+                if (parts.size() == 1) {
+                    throw differs();
+                }
+                // The object's other blocks were replaced together with a lost page.
+                return CompletableFuture.completedFuture(false);
+            }
             offset = block.getStartOffset();
             List<RecordBatch> batches = new ArrayList<>();
             return Async.repeat(loop, () -> readInto(batches, block))

@@ -8,6 +8,7 @@ import io.lograft.proto.tier.v1.Manifest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the objects of a partition that the store has lost, and repairs those that the local log still has. It passes over the manifest when
@@ -64,6 +66,7 @@ final class Scrub {
     private Pass last = all;
     private long turnMs = NO_TURN;
     private boolean lacksManifest;
+    private @Nullable Extent pageToReplace;
     private long suspectOffset = NONE;
     private String rechecked = "";
     private long recheckDueMs = Long.MIN_VALUE;
@@ -105,6 +108,21 @@ final class Scrub {
         problem = "";
         all.offset = 0;
         local.offset = 0;
+    }
+
+    /** A lost page whose records are all local. It is returned again only after the next check has missed it too. */
+    Optional<Extent> takePageToReplace() {
+        Optional<Extent> page = Optional.ofNullable(pageToReplace)
+                .filter(lost -> losses.containsKey(lost.getObject()))
+                .filter(lost -> !isDeleted(lost) && PageRepair.isPossible(lost, log));
+        pageToReplace = null;
+        return page;
+    }
+
+    /** The stored manifest no longer names this page. The next checks clear the losses that were replaced with it. */
+    void onReplaced(Extent page) {
+        generation++;
+        onRepaired(page);
     }
 
     boolean lacksManifest() {
@@ -263,17 +281,26 @@ final class Scrub {
 
     /** A backup is rewritten as a whole instead, because compaction has changed the local batches. */
     private CompletableFuture<Void> repair(Extent lost) {
-        if (lost.getLevel() > 0 || manifest.get().getCompacted() || isDeleted(lost)) {
+        if (manifest.get().getCompacted() || isDeleted(lost)) {
+            return Async.done();
+        }
+        if (lost.getLevel() > 0) {
+            // That changes the manifest, so it must run between the leader's uploads.
+            pageToReplace = lost;
             return Async.done();
         }
         return new Repair(objects, manifest.get(), log, lost).run().thenAccept(repaired -> {
             if (repaired) {
-                losses.remove(lost.getObject());
-                recheckDueMs = Long.MIN_VALUE;
-                storage.onRepaired();
-                LOG.warn("{} is uploaded again from the local log.", objects.key(lost.getObject()));
+                onRepaired(lost);
             }
         });
+    }
+
+    private void onRepaired(Extent lost) {
+        losses.remove(lost.getObject());
+        recheckDueMs = Long.MIN_VALUE;
+        storage.onRepaired();
+        LOG.warn("{} is uploaded again from the local log.", objects.key(lost.getObject()));
     }
 
     /** False if there is no room for it. */

@@ -59,6 +59,13 @@ final class Sweep {
         sweptTo = -1;
     }
 
+    /** Objects that begin at this offset or later are about to be replaced. */
+    void searchAgainFrom(long offset, Manifest manifest) {
+        sweptTo = Math.min(offset, sweptTo(manifest));
+        after = "";
+        onClaim();
+    }
+
     /** For the next revision of the manifest. */
     long sweptTo(Manifest manifest) {
         return sweptTo < 0 ? manifest.getSweptTo() : sweptTo;

@@ -8,11 +8,13 @@ import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.Tiering;
+import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import io.lograft.proto.tier.v1.SpanningTransaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -232,7 +234,14 @@ final class TierLeader {
             }
             superseded |= found.filter(stored -> stored.value().getLeaderEpoch() > leaderEpoch)
                     .isPresent();
+            boolean mayRebuild = found.isEmpty()
+                    && manifest.getExtentsCount() == 0
+                    && mode() == Tiering.Mode.UPLOAD
+                    && !log.hasEvicted();
             return objects.claim(found, leaderEpoch, superseded ? Manifest.getDefaultInstance() : manifest)
+                    .exceptionallyCompose(failure -> mayRebuild && UnusableObject.caused(failure)
+                            ? rebuild()
+                            : CompletableFuture.failedFuture(failure))
                     .thenApply(claimed -> {
                         if (!claimed.value().getExtentsList().equals(manifest.getExtentsList())) {
                             retention.forget();
@@ -249,6 +258,35 @@ final class TierLeader {
                         return true;
                     });
         });
+    }
+
+    /**
+     * Replaces a lost manifest that nobody remembers. The new one makes orphans of the former objects, so it is written only when the whole
+     * log is uploaded again, and not by a deposed leader, whose successor may still have the lost one.
+     */
+    private CompletableFuture<Bucket.Stored<Manifest>> rebuild() {
+        problem = "the store has lost its manifest, and the leader is uploading the whole log again";
+        unusable = true;
+        // Replicas that have read the lost manifest accept only a higher revision, and no manifest is written once per
+        // millisecond.
+        Manifest.Builder draft = Manifests.emptied(Manifest.getDefaultInstance(), log.startOffset(), wallMs())
+                .setRevision(wallMs())
+                .setLeaderEpoch(leaderEpoch)
+                .setCompacted(config.compact())
+                .setBegunAtMs(wallMs());
+        RemoteStorage storage = objects.bucket().storage();
+        return Async.onLoop(loop, storage.leaderEpochs().current(log.id()))
+                .thenCompose(current -> {
+                    if (current != leaderEpoch) {
+                        throw Async.notReady("the leadership has ended");
+                    }
+                    return Async.repeat(loop, () -> upload(draft).run(true).thenApply(reached -> !reached));
+                })
+                .thenCompose(uploaded -> objects.replace(draft, null))
+                .thenApply(stored -> {
+                    storage.onRepaired();
+                    return stored;
+                });
     }
 
     /** An empty manifest makes orphans of the objects. */
@@ -284,6 +322,10 @@ final class TierLeader {
                     : sweep.step(manifest);
         }
         requireContinuity();
+        Optional<Extent> lostPage = scrub.takePageToReplace();
+        if (lostPage.isPresent()) {
+            return replace(lostPage.get()).thenApply(nothing -> true);
+        }
         // Retention may need a lost page of a backup that is about to be rewritten.
         return (manifest.getCompacted() && scrub.lostObjects() > 0 ? Async.done() : retention.apply(manifest, config))
                 .thenCompose(nothing -> closed ? CompletableFuture.completedFuture(false) : update())
@@ -292,6 +334,23 @@ final class TierLeader {
                     retryTicks = 1;
                     return more || moreToDelete;
                 }));
+    }
+
+    /** The first write makes any later leader look for the orphans that a failure leaves. */
+    private CompletableFuture<Void> replace(Extent lostPage) {
+        sweep.searchAgainFrom(lostPage.getStartOffset(), manifest);
+        return commit(Manifests.from(manifest, log.startOffset(), wallMs()), false)
+                .thenCompose(nothing -> new PageRepair(objects, manifest, log, lostPage, this::upload).run())
+                .thenCompose(
+                        extents -> commit(manifest.toBuilder().clearExtents().addAllExtents(extents), false))
+                .thenRun(() -> {
+                    retention.forget();
+                    scrub.onReplaced(lostPage);
+                });
+    }
+
+    private Upload upload(Manifest.Builder draft) {
+        return new Upload(objects, log, draft, config.maxMessageBytes(), () -> closed);
     }
 
     /** Overwriting the store could destroy the only copy of records. */
@@ -336,7 +395,7 @@ final class TierLeader {
             draft.setCompacted(backup).setBegunAtMs(nowMs);
             retention.forget();
         }
-        return new Upload(objects, log, draft, config.maxMessageBytes(), () -> closed)
+        return upload(draft)
                 .run(overdue || rewrites)
                 .thenCompose(reached -> commit(draft, rewrites).thenApply(nothing -> {
                     if (reached) {

@@ -30,6 +30,7 @@ final class Upload {
     private final RemoteStorage storage;
     private final List<CompletableFuture<Void>> stored = new ArrayList<>();
     private long reachedAtMs;
+    private long boundOffset = Long.MAX_VALUE;
 
     Upload(PartitionObjects objects, ReplicaLog log, Manifest.Builder draft, int batchBytesMax, BooleanSupplier ended) {
         this.objects = objects;
@@ -72,6 +73,32 @@ final class Upload {
                     draft.setCoveredAtMs(Math.max(draft.getCoveredAtMs(), reachedAtMs));
                     return reachedAtMs > 0;
                 });
+    }
+
+    /** Appends the blocks up to the end of a batch, and moves none of them to a page. */
+    CompletableFuture<Void> blocksUpTo(long endOffset) {
+        boundOffset = endOffset;
+        return Async.repeat(
+                loop,
+                () -> uploadObject().thenCompose(started -> {
+                    boolean more = reachedAtMs == 0;
+                    return more && stored.size() < OBJECTS_MAX
+                            ? CompletableFuture.completedFuture(true)
+                            : Async.all(stored).thenRun(stored::clear).thenApply(nothing -> more);
+                }));
+    }
+
+    /** Moves extents of one level to pages, and those again, until they have this level. */
+    CompletableFuture<List<Extent>> storePages(List<Extent> extents, int level) {
+        if (extents.get(0).getLevel() == level) {
+            return Async.all(stored).thenApply(nothing -> extents);
+        }
+        int count = storage.settings().pageExtents();
+        List<Extent> pages = new ArrayList<>();
+        for (int from = 0; from < extents.size(); from += count) {
+            pages.add(storePage(extents.subList(from, Math.min(extents.size(), from + count))));
+        }
+        return storePages(pages, level);
     }
 
     private long pendingBytes() {
@@ -120,13 +147,14 @@ final class Upload {
         long stableAtMs = log.producers().openTransactions() == 0
                 ? nowMs
                 : Math.min(nowMs, log.producers().describe(1).get(0).getTransactionStartedAtMs());
-        return local.read(offset, stable, storage.settings().blockBytes(), draft.getCompacted())
+        long bound = Math.min(stable, boundOffset);
+        return local.read(offset, bound, storage.settings().blockBytes(), draft.getCompacted())
                 .thenCompose(buffers -> {
                     List<RecordBatch> batches = Block.split(buffers);
                     long end = batches.isEmpty()
-                            ? stable
+                            ? bound
                             : batches.get(batches.size() - 1).nextOffset();
-                    reachedAtMs = end >= stable ? Math.max(1, stableAtMs) : 0;
+                    reachedAtMs = end >= bound ? Math.max(1, stableAtMs) : 0;
                     return batches.isEmpty()
                             ? Async.done()
                             : abortedAmong(batches, offset, end)

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Holds a cluster's replicas against its store, by the rules in {@code docs/design/tiered-storage.md}. */
@@ -103,6 +104,7 @@ final class TierInvariants {
             throw region.invariants()
                     .violated("UploadsOnlyStableRecords", id + " has uploaded up to " + after.getEndOffset());
         }
+        requireContiguous(id);
     }
 
     /** The objects that the manifest needs, all of which must exist. */
@@ -123,6 +125,37 @@ final class TierInvariants {
                 }
             }
         }
+    }
+
+    /** Each block continues the one before it, in offsets and in bytes, and each page is one level above its extents. */
+    void requireContiguous(TopicIdPartition id) {
+        List<Extent> blocks = manifest(id).getExtentsList().stream()
+                .flatMap(extent -> blocks(id, extent))
+                .toList();
+        for (int index = 1; index < blocks.size(); index++) {
+            Extent before = blocks.get(index - 1);
+            Extent block = blocks.get(index);
+            if (block.getStartOffset() != before.getEndOffset()
+                    || block.getEndPosition() - block.getBatchBytes() != before.getEndPosition()) {
+                throw region.invariants().violated("NamedObjectsExist", id + " has " + block + " after " + before);
+            }
+        }
+    }
+
+    private Stream<Extent> blocks(TopicIdPartition id, Extent extent) {
+        if (extent.getEndOffset() <= manifest(id).getStartOffset()) {
+            return Stream.empty();
+        }
+        if (extent.getLevel() == 0) {
+            return Stream.of(extent);
+        }
+        List<Extent> children = parse(
+                        Page.parser(), object(folder(id) + PartitionObjects.DATA + extent.getObject(), id))
+                .getExtentsList();
+        if (children.stream().anyMatch(child -> child.getLevel() != extent.getLevel() - 1)) {
+            throw region.invariants().violated("NamedObjectsExist", id + " has wrong levels below " + extent);
+        }
+        return children.stream().flatMap(child -> blocks(id, child));
     }
 
     private ByteBuffer object(String key, TopicIdPartition id) {

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ObjectStore.Versioned;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.replica.ReplicaState;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.dataplane.tier.PartitionStatus;
 import io.lograft.metadata.op.TierConfigs;
@@ -15,10 +18,15 @@ import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 
 class TieredScrubTest {
@@ -142,15 +150,53 @@ class TieredScrubTest {
     }
 
     @Test
-    void recordsBehindALostPageStayOnTheDisks() {
+    void eachLostPageIsReplacedFromTheLocalLog() {
         upload("delete");
-        Map<String, Versioned> all = new TreeMap<>(objects());
-        List<String> data = dataObjects();
-        all.keySet().stream()
-                .filter(name -> name.contains("/0/data/") && !data.contains(name))
-                .forEach(objects()::remove);
-        region.await("Scrub", () -> !lost().isEmpty());
+        Set<String> checked = new HashSet<>();
+        for (int round = 0; round < 12; round++) {
+            List<String> pages = pages();
+            pages.removeAll(checked);
+            String page = pages.get(scheduler.rng("pages").nextInt(pages.size()));
+            checked.add(page);
+            objects().remove(page);
+            region.await("Scrub", () -> !lost().isEmpty());
+            region.writeBatches(3);
+            region.await("Repair", () -> lost().isEmpty());
+            assertStoreIsComplete();
+        }
+    }
 
+    @Test
+    void lostPagesAreReplacedWhileLeadersChangeAndRequestsFail() {
+        upload("delete");
+        pages().forEach(objects()::remove);
+        store.setDelayMsMax(300);
+        store.setFaultsPerMille(30);
+        for (SimulatedNode node : region.cluster().nodes()) {
+            node.kill();
+            scheduler.runFor(8_000);
+            node.restart();
+            region.await("Progress", region.cluster()::isHealed);
+            region.writeBatches(3);
+        }
+        store.setDelayMsMax(10);
+        store.setFaultsPerMille(0);
+        assertStoreIsComplete();
+        evict("0");
+        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+    }
+
+    @Test
+    void recordsBehindALostPageStayOnTheDisksUntilTheEvictedOnesAreDeleted() {
+        upload("delete");
+        evict("0");
+        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+        evict("-2");
+        region.writeBatches(600);
+        scheduler.runFor(30_000);
+        List<Long> starts = localStarts();
+        pages().forEach(objects()::remove);
+        region.await("Scrub", () -> !lost().isEmpty());
         evict("0");
         scheduler.runFor(30_000);
         for (SimulatedNode node : region.cluster().nodes()) {
@@ -159,10 +205,81 @@ class TieredScrubTest {
             node.restart();
             region.await("Progress", region.cluster()::isHealed);
         }
-        assertEquals(List.of(0L, 0L, 0L), localStarts());
+        assertEquals(starts, localStarts());
+        assertFalse(lost().isEmpty());
 
-        all.forEach(objects()::putIfAbsent);
-        region.await("Eviction", () -> localStarts().stream().allMatch(start -> start > 0));
+        long deletedBelow = Collections.max(starts) + 1;
+        region.cluster()
+                .nodes()
+                .forEach(node -> node.visitPartitions(replica -> {
+                    if (replica.id().equals(region.partitions().get(0)) && replica.role() == ReplicaState.LEADING) {
+                        replica.log().advanceStartOffset(deletedBelow);
+                    }
+                }));
+        assertStoreIsComplete();
+        assertTrue(localStarts().stream().allMatch(start -> start > deletedBelow), localStarts()::toString);
+    }
+
+    @Test
+    void anObjectWhoseLastBlocksWereReplacedWithAPageIsUploadedAgain() {
+        upload("delete");
+        List<String> before = dataObjects();
+        List<String> pages = pages();
+        for (int index = pages.size() - 1; index > 0; index -= 5) {
+            objects().remove(pages.get(index));
+        }
+        assertStoreIsComplete();
+        before.forEach(objects()::remove);
+        assertStoreIsComplete();
+    }
+
+    @Test
+    void aManifestThatNoLeaderRemembersIsRebuiltWithAHigherRevisionIfNothingIsEvicted() {
+        upload("delete");
+        TierInvariants stored = new TierInvariants(region, store);
+        stored.watch(region.partitions());
+        long revision = stored.manifest(region.partitions().get(0)).getRevision();
+        stored.watch(List.of());
+        region.cluster().nodes().forEach(SimulatedNode::kill);
+        objects().keySet().removeIf(name -> name.endsWith("/0/" + PartitionObjects.MANIFEST));
+        region.cluster().nodes().forEach(SimulatedNode::restart);
+        assertStoreIsComplete();
+        stored.watch(region.partitions());
+        assertTrue(stored.manifest(region.partitions().get(0)).getRevision() > revision);
+    }
+
+    @Test
+    void aDamagedManifestIsWrittenAgainOnceItIsDeleted() {
+        upload("delete");
+        String name = dataObjects().get(0).replaceFirst("data/.*", PartitionObjects.MANIFEST);
+        objects().put(name, new Versioned(ByteBuffer.allocate(100), "damaged"));
+        region.writeBatches(3);
+        region.await("Scrub", () -> !lost().isEmpty());
+        objects().remove(name);
+        assertStoreIsComplete();
+    }
+
+    @Test
+    void theMarkerAndUnchangedBackupsAreWrittenAgain() {
+        upload("delete");
+        region.commit("readers", 1);
+        scheduler.runFor(60_000);
+        Map<String, Versioned> all = store.below("");
+        Set<String> names = new TreeSet<>(all.keySet());
+        names.removeIf(name -> name.startsWith(PartitionObjects.TOPICS) || name.equals("metadata"));
+        assertTrue(names.containsAll(Set.of("cluster", "offsets/0")), names::toString);
+        ByteBuffer marker = all.get("cluster").content();
+        names.forEach(all::remove);
+        region.await("Repair", () -> all.keySet().containsAll(names));
+        assertEquals(marker, all.get("cluster").content());
+    }
+
+    @Test
+    void anEmptyStoreIsNotMarkedAsTheFormerOne() {
+        upload("delete");
+        store.below("").clear();
+        scheduler.runFor(60_000);
+        assertFalse(store.below("").containsKey("cluster"));
     }
 
     @Test
@@ -205,6 +322,27 @@ class TieredScrubTest {
         assertFalse(dataObjects().isEmpty());
     }
 
+    /** Once repairs and the search for orphans have had their time, the store has exactly what the manifests name. */
+    private void assertStoreIsComplete() {
+        scheduler.runFor(90_000);
+        assertEquals(List.of(), lost());
+        TierInvariants stored = new TierInvariants(region, store);
+        stored.watch(region.partitions());
+        assertFalse(stored.hasOrphans());
+        TopicIdPartition first = region.partitions().get(0);
+        long uploadedEnd = stored.manifest(first).getEndOffset();
+        assertEquals(List.of(uploadedEnd, uploadedEnd, uploadedEnd), ofReplicas(ReplicaLog::endOffset));
+        stored.requireContiguous(first);
+        stored.watch(List.of());
+    }
+
+    private List<String> pages() {
+        List<String> pages = new ArrayList<>(objects().keySet());
+        pages.removeIf(name -> !name.contains("/0/data/"));
+        pages.removeAll(dataObjects());
+        return pages;
+    }
+
     private void evict(String afterMs) {
         region.call(
                 Rpc.ALTER_CONFIG,
@@ -230,15 +368,19 @@ class TieredScrubTest {
     }
 
     private List<Long> localStarts() {
-        List<Long> starts = new ArrayList<>();
+        return ofReplicas(ReplicaLog::localStartOffset);
+    }
+
+    private List<Long> ofReplicas(ToLongFunction<ReplicaLog> offset) {
+        List<Long> offsets = new ArrayList<>();
         region.cluster()
                 .nodes()
                 .forEach(node -> node.forEachPartition(replica -> {
                     if (replica.id().equals(region.partitions().get(0))) {
-                        starts.add(replica.log().localStartOffset());
+                        offsets.add(offset.applyAsLong(replica.log()));
                     }
                 }));
-        return starts;
+        return offsets;
     }
 
     private List<PartitionStatus> lost() {

@@ -19,9 +19,16 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
+import io.lograft.client.LograftClient;
+import io.lograft.client.SecurityAdmin;
 import io.lograft.client.grpc.Peers;
+import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclPermission;
+import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.SecurityServiceGrpc;
+import io.lograft.proto.v1.User;
 import io.lograft.security.ClientSecurity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -88,6 +95,46 @@ abstract class PasswordCases {
 
             assertEquals(-1, in.read());
         }
+    }
+
+    @Test
+    void ofTwoAdministratorsWhoDeleteEachOtherAtOnceOneRemains() {
+        SecurityAdmin security = nodes.admin.admin().security();
+        for (int round = 0; round < 5; round++) {
+            List<String> pair = List.of("first-" + round, "second-" + round);
+            try (LograftClient first = administrator(pair.get(0));
+                    LograftClient second = administrator(pair.get(1))) {
+                CompletableFuture.allOf(
+                                first.admin().security().deleteUser(pair.get(1)),
+                                second.admin().security().deleteUser(pair.get(0)))
+                        .exceptionally(refusal -> null)
+                        .join();
+            }
+            List<String> remaining = security.listUsers().join().stream()
+                    .map(User::getName)
+                    .filter(pair::contains)
+                    .toList();
+            assertEquals(1, remaining.size(), "remaining of " + pair);
+            security.deleteUser(remaining.get(0)).join();
+        }
+    }
+
+    private LograftClient administrator(String user) {
+        SecurityAdmin security = nodes.admin.admin().security();
+        security.createUser(user, "password").join();
+        security.createAcls(List.of(Acl.newBuilder()
+                        .setPrincipal("User:" + user)
+                        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER)
+                        .setOperation(AclOperation.ACL_OPERATION_ALTER)
+                        .setPermission(AclPermission.ACL_PERMISSION_ALLOW)
+                        .build()))
+                .join();
+        ClientSecurity login = ClientSecurity.tls(nodes.caFile).withPassword(user, "password");
+        await().atMost(PATIENCE).until(() -> nodes.whoAmI(login).equals("User:" + user));
+        LograftClient client = nodes.connect(login);
+        // The first call logs in, so that the deletions do not wait for that.
+        client.admin().security().listUsers().join();
+        return client;
     }
 
     @Test

@@ -74,6 +74,17 @@ final class FeatureFaults {
                         lg topic delete-records unread --partition 0 --before-offset 15
                         """,
                         "lg group delete late"),
+                new Fault(
+                        "one record is deleted before a stopped group has read it",
+                        "healthy",
+                        SAFE,
+                        "unread-records-deleted",
+                        "UnreadRecordsDeleted",
+                        """
+                        backlog single; lg consume single --group nearly --from-beginning --max-messages 19
+                        lg topic delete-records single --partition 0 --before-offset 20
+                        """,
+                        "lg group delete nearly"),
                 new Fault("a consumer hangs before its first commit", "healthy", SAFE, "", "GroupLagUnknown", """
                         backlog hung
                         background kcat -b "127.0.0.1:$PORT" -G hanging -X enable.auto.commit=false -X enable.auto.offset.store=false \\

@@ -75,6 +75,7 @@ record ListOffsetsService(DataPlane dataPlane, ImageHints hints)
             case EARLIEST -> lookUp.accept(OffsetQuery.EARLIEST);
             case EARLIEST_LOCAL -> lookUp.accept(new OffsetQuery(OffsetQuery.Kind.EARLIEST_LOCAL, -1, -1));
             case UPLOADED_END -> lookUp.accept(new OffsetQuery(OffsetQuery.Kind.UPLOADED_END, -1, -1));
+            case TRAILING_MARKER -> lookUp.accept(new OffsetQuery(OffsetQuery.Kind.TRAILING_MARKER, -1, -1));
             case LATEST -> lookUp.accept(OffsetQuery.LATEST);
             case TIMESTAMP_MS -> lookUp.accept(OffsetQuery.atTimestamp(wanted.getTimestampMs()));
             case MAX_TIMESTAMP -> lookUp.accept(OffsetQuery.MAX_TIMESTAMP);

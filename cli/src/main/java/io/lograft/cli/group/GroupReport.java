@@ -110,6 +110,10 @@ final class GroupReport {
         for (GroupPartition each : positions) {
             if (each.isBeyondEnd()) {
                 out.println(each.partition() + ": the committed offset is beyond the end of the log; reset the group");
+            } else if (each.deleted() == 1) {
+                out.println(
+                        each.partition()
+                                + ": 1 offset was deleted before the group committed it; it held a record or a transaction marker");
             } else if (each.deleted() > 0) {
                 out.println(each.partition() + ": " + each.deleted()
                         + " offsets were deleted before the group committed them");

@@ -66,6 +66,17 @@ final class GroupReportTest {
     }
 
     @Test
+    void oneDeletedOffsetIsReportedAsAPossibleLoss() {
+        List<GroupPartition> positions = List.of(new GroupPartition(FIRST, 5L, 6, 8L, null));
+        assertEquals("""
+                group radar: 2 records behind
+                TOPIC    PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  BEHIND
+                flights  0          5               8               2    -
+                flights-0: 1 offset was deleted before the group committed it; it held a record or a transaction marker
+                """, printed(out -> GroupReport.printLag(out, "radar", positions, Map.of())));
+    }
+
+    @Test
     void deletedRecordsAreNoLag() {
         assertEquals(
                 2,

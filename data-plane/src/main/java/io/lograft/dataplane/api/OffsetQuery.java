@@ -39,6 +39,8 @@ public record OffsetQuery(Kind kind, long timestampMs, int epoch, boolean readCo
         UPLOADED_END,
         /** The high watermark. */
         LATEST,
+        /** The offset before the high watermark if it holds a transaction marker; otherwise -1. */
+        TRAILING_MARKER,
         /** The first record with this time stamp or a later one. */
         TIMESTAMP,
         /** The first record with the largest timestamp. */

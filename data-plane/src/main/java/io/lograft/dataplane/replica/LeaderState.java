@@ -182,6 +182,7 @@ final class LeaderState {
                 reply.onOffset(end > log.startOffset() ? end : -1, -1, -1);
             }
             case LATEST -> reply.onOffset(bound, -1, leaderEpoch);
+            case TRAILING_MARKER -> TrailingMarker.find(log, bound, callbackOf(reply));
             case TIMESTAMP -> log.offsetForTimestamp(query.timestampMs(), bound, callbackOf(reply));
             case MAX_TIMESTAMP -> new MaxTimestampSearch(log, bound, callbackOf(reply)).start();
             case END_OF_EPOCH -> {

@@ -35,9 +35,9 @@ public record GroupPartition(
         return committed != null && logEnd != null && committed > logEnd;
     }
 
-    /** How many offsets were deleted before the group committed them. A single one is usually a transaction's marker. */
+    /** How many offsets were deleted before the group committed them. Any of them may have been a transaction marker. */
     public long deleted() {
-        return committed == null || logStart - committed <= 1 ? 0 : logStart - committed;
+        return committed == null ? 0 : Math.max(0, logStart - committed);
     }
 
     /** How many offsets are left to read; empty if either end is not known, or the committed offset is beyond the log. */

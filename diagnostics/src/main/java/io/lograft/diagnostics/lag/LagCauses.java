@@ -121,7 +121,8 @@ final class LagCauses {
                             + Evidence.named(overtaken.stream()
                                     .map(GroupPartition::partition)
                                     .toList())
-                            + " were deleted before the group committed them; its lag does not include them",
+                            + " were deleted before the group committed them; its lag does not include them"
+                            + (offsets == overtaken.size() ? ", and they may have been transaction markers" : ""),
                     List.of());
         }
     }

@@ -55,6 +55,14 @@ public final class GroupLag {
     private final Map<TopicIdPartition, EndHistory> histories = new HashMap<>();
     private final Map<TopicIdPartition, Long> logStarts = new HashMap<>();
 
+    /**
+     * Whether a committed offset is that of a transaction marker. A consumer that has read everything may stay there, and loses nothing
+     * when it is deleted. That can only be looked up while the offset exists, and is done when it is the last one of its log.
+     */
+    private final Map<Position, Boolean> isMarker = new HashMap<>();
+
+    private record Position(TopicIdPartition id, long offset) {}
+
     /** The partitions whose leaders answered in the last look. The histories of the others end earlier. */
     private Set<TopicIdPartition> answered = Set.of();
 
@@ -168,8 +176,32 @@ public final class GroupLag {
                     ask -> ask.setLatest(true),
                     found -> ends.ask(image.get(), found.keySet(), ask -> ask.setEarliest(true), starts -> {
                         logStarts.putAll(starts);
-                        finish(found);
+                        askForMarkers(found);
                     }));
+        }
+
+        private void askForMarkers(Map<TopicIdPartition, Long> found) {
+            Set<Position> positions = committed.entrySet().stream()
+                    .filter(group -> !queues.containsKey(group.getKey()))
+                    .flatMap(group -> group.getValue().stream())
+                    .map(offset -> new Position(offset.id(), offset.offset()))
+                    // A truncated log can get another batch at the same offset.
+                    .filter(position -> position.offset() < found.getOrDefault(position.id(), Long.MAX_VALUE))
+                    .collect(Collectors.toSet());
+            isMarker.keySet().retainAll(positions);
+            List<TopicIdPartition> unknown = found.keySet().stream()
+                    .filter(id -> {
+                        Position last = new Position(id, found.get(id) - 1);
+                        return positions.contains(last) && !isMarker.containsKey(last);
+                    })
+                    .toList();
+            ends.ask(image.get(), unknown, ask -> ask.setTrailingMarker(true), markers -> {
+                markers.forEach((id, marker) -> {
+                    long last = found.get(id) - 1;
+                    isMarker.put(new Position(id, last), marker == last);
+                });
+                finish(found);
+            });
         }
 
         private void finish(Map<TopicIdPartition, Long> found) {
@@ -236,7 +268,7 @@ public final class GroupLag {
             return new GroupFigures.Lag(group, topic, partition, 0, 0, 1, 0, hasMember);
         }
         long next = Math.max(position, start);
-        long deleted = position < 0 ? 0 : next - position;
+        long firstUnread = isMarker.getOrDefault(new Position(id, position), false) ? position + 1 : position;
         return new GroupFigures.Lag(
                 group,
                 topic,
@@ -244,8 +276,7 @@ public final class GroupLag {
                 Math.max(0, history.end() - next),
                 history.ageMs(next, nowMs),
                 answered.contains(id) ? 0 : 1,
-                // A consumer that has read everything may stay behind a transaction's marker.
-                deleted == 1 ? 0 : deleted,
+                position < 0 ? 0 : Math.max(0, start - firstUnread),
                 hasMember);
     }
 

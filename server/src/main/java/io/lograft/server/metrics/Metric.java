@@ -389,7 +389,7 @@ public enum Metric {
             MetricSection.GROUPS,
             GAUGE,
             "lograft_group_deleted_unread_records",
-            "Offsets between the committed offset and the log start, which were deleted before the group committed them.",
+            "Offsets between the committed offset and the log start, which were deleted before the group committed them. A known transaction marker is not counted.",
             "group",
             "topic"),
     QUEUE_WAITING(

@@ -19,6 +19,7 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.ListOffsetsPartition;
 import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.ListOffsetsResponse;
 import io.lograft.proto.v1.ListOffsetsResult;
@@ -42,6 +43,8 @@ class GroupLagTest {
     private final TestImages history = new TestImages();
     private final long[] ends = {100, 1_000};
     private final long[] starts = {0, 0};
+    private final long[] markers = {-1, -1};
+    private int markerLookups;
     private GroupFigures figures;
 
     @Test
@@ -57,6 +60,36 @@ class GroupLagTest {
                 new GroupFigures.Lag("readers", "flights", 0, 0, 0, 0, 90, false),
                 figures.lags().get(0));
         assertEquals(100, figures.lags().get(1).records());
+    }
+
+    @Test
+    void oneDeletedRecordIsCountedAndADeletedMarkerIsNot() {
+        coordinator.groups = List.of("readers");
+        commit(99, 999);
+        markers[1] = 999;
+        start(true, 100);
+        look();
+        look();
+        assertEquals(List.of(0L, 0L), deleted());
+        starts[0] = 100;
+        starts[1] = 1_000;
+        markers[1] = -1;
+        look();
+        assertEquals(List.of(1L, 0L), deleted());
+        starts[1] = ends[1] = 1_001;
+        look();
+        assertEquals(List.of(1L, 1L), deleted());
+        assertEquals(2, markerLookups);
+    }
+
+    @Test
+    void anOffsetThatWasDeletedBeforeAnyLookMayHaveBeenARecord() {
+        coordinator.groups = List.of("readers");
+        commit(99, 1_000);
+        starts[0] = 100;
+        start(true, 100);
+        look();
+        assertEquals(List.of(1L, 0L), deleted());
     }
 
     @Test
@@ -193,8 +226,20 @@ class GroupLagTest {
                 .forEach(asked -> response.addResults(ListOffsetsResult.newBuilder()
                         .setTopicId(asked.getTopicId())
                         .setPartition(asked.getPartition())
-                        .setOffset((asked.getEarliest() ? starts : ends)[asked.getPartition()])));
+                        .setOffset(offsets(asked)[asked.getPartition()])));
         return response.build();
+    }
+
+    private long[] offsets(ListOffsetsPartition asked) {
+        if (asked.getTrailingMarker()) {
+            markerLookups++;
+            return markers;
+        }
+        return asked.getEarliest() ? starts : ends;
+    }
+
+    private List<Long> deleted() {
+        return figures.lags().stream().map(GroupFigures.Lag::deleted).toList();
     }
 
     private void look() {

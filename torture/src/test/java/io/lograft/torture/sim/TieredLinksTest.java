@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.ReplicaState;
@@ -20,6 +21,7 @@ import io.lograft.proto.v1.EndTransactionRequest;
 import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.InitTransactionsRequest;
 import io.lograft.proto.v1.InitTransactionsResponse;
+import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -47,6 +49,35 @@ class TieredLinksTest {
         TierSimulation.awaitStore(region);
         configure(region, "transaction.state.log.num.partitions", "1");
         return region;
+    }
+
+    @Test
+    void aLeaderKnowsWhetherItsLogEndsWithAMarker() {
+        source.createTopic(TIERED);
+        scheduler.runFor(5_000);
+        assertEquals(-1, trailingMarker());
+        TransactionalProducer producer = write("only");
+        assertEquals(-1, trailingMarker());
+        commit(producer);
+        scheduler.runFor(10_000);
+        assertEquals(1, trailingMarker());
+        write("next");
+        assertEquals(-1, trailingMarker());
+    }
+
+    private long trailingMarker() {
+        TopicIdPartition id = source.partitions().get(0);
+        ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
+        request.addPartitionsBuilder()
+                .setTopicId(ByteString.copyFrom(id.topicId().toBytes()))
+                .setLeaderEpoch(source.cluster().newestImage().partition(id).leaderEpoch())
+                .setTrailingMarker(true);
+        return source.call(
+                        Rpc.LIST_OFFSETS,
+                        request.build(),
+                        response -> response.getResults(0).getError())
+                .getResults(0)
+                .getOffset();
     }
 
     @Test

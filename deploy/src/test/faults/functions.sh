@@ -65,6 +65,7 @@ disturb() {
   background strace -f -qq -o /dev/null -e "trace=$1" -e "inject=$1:$2" "${files[@]}" -p "$(pid "node-$FAILING")"
 }
 disturb_data() { disturb "$1" "$2" "$NODE"/data/data/journal-* "$NODE/data/data/$3"-0*/*.log; }
+is_disturbed() { ! grep -q '^TracerPid:\s0$' "/proc/$(pid "node-$FAILING")"/task/*/status; }
 
 # A node knows a power failure by the new boot ID of the operating system.
 up_after_power_failure() {

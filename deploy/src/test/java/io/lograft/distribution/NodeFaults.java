@@ -230,7 +230,27 @@ final class NodeFaults {
                         disturb_data write,writev,pwrite64,pwritev delay_enter=50s stuck
                         keep_producing stuck 10
                         """,
-                        "stop; lg up; lg topic delete stuck"));
+                        "stop; lg up; lg topic delete stuck"),
+                new Fault(
+                        "a shutdown is slow",
+                        "degraded",
+                        UNSAFE,
+                        "broker-out-of-service",
+                        "NodeDown UnderReplicated",
+                        """
+                        placed closing 3,1,2 --config flush=async
+                        disturb_data fdatasync,fsync delay_enter=50s closing
+                        until is_disturbed; do sleep 0.1; done
+                        seq 100 | lg produce closing
+                        signal TERM 3
+                        while signal 0 3; do sleep 1; done
+                        """,
+                        """
+                        stop; lg up
+                        grep Recovered "$NODE/node.log" | tail -n 1 | grep 'after an unclean end'
+                        [ "$(lg consume closing --from-beginning --exit-at-end | wc -l)" = 200 ]
+                        lg topic delete closing
+                        """));
     }
 
     private static List<Fault> processes() {

@@ -6,6 +6,7 @@ import io.lograft.broker.BrokerCore;
 import io.lograft.features.api.monitoring.HealthCheck;
 import io.lograft.features.api.monitoring.MetricSink;
 import io.lograft.features.api.monitoring.Monitoring;
+import io.lograft.features.api.monitoring.ShareGroupSample;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.DescribeProblemsResponse;
 import io.lograft.proto.v1.DescribeStorageResponse;
@@ -28,6 +29,7 @@ public final class BrokerMonitoring implements Monitoring {
     private final EventLoop loop;
     private final NodeProblems problems;
     private final List<Consumer<DescribeStorageResponse.Builder>> storage = new CopyOnWriteArrayList<>();
+    private final List<Consumer<List<ShareGroupSample>>> shareGroups = new CopyOnWriteArrayList<>();
     private volatile GroupFigures groups = GroupFigures.NONE;
 
     BrokerMonitoring(int brokerId, BrokerCore core, BrokerPlatform platform, LossWatch losses, LiveOptions live) {
@@ -36,7 +38,7 @@ public final class BrokerMonitoring implements Monitoring {
         this.problems = new NodeProblems(brokerId, loop);
         problems.watch(new ReplicaProblems(
                 brokerId, core.view()::image, losses::elections, losses::damagedReplicas, loop.clock()));
-        problems.watch(new GroupProblems(brokerId, () -> groups, loop.clock()));
+        problems.watch(new GroupProblems(brokerId, () -> groups));
         new GroupLag(
                         core.dataPlane().groups(),
                         core.view()::image,
@@ -46,6 +48,7 @@ public final class BrokerMonitoring implements Monitoring {
                                 live.get(GroupOptions.LAG_OF_PARTITIONS), live.get(GroupOptions.LAGS_MAX)),
                         sampled -> {
                             groups = sampled;
+                            shareGroups.forEach(watcher -> watcher.accept(sampled.shareGroups()));
                             platform.observers().groups().accept(sampled);
                         })
                 .start();
@@ -73,6 +76,11 @@ public final class BrokerMonitoring implements Monitoring {
     /** Adds a check that remembers nothing, and so runs only when somebody asks. */
     public void add(HealthCheck check) {
         problems.add(check);
+    }
+
+    @Override
+    public void watchShareGroups(Consumer<List<ShareGroupSample>> watcher) {
+        shareGroups.add(watcher);
     }
 
     @Override

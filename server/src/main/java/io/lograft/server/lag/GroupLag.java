@@ -12,13 +12,10 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.GroupType;
-import io.lograft.features.queues.window.StoredWindows;
+import io.lograft.features.api.monitoring.ShareGroupSample;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.batch.DeadLetterHeaders;
-import io.lograft.proto.group.v1.ShareClaim;
-import io.lograft.proto.group.v1.ShareWindow;
-import io.lograft.proto.v1.QueuePartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,6 +51,14 @@ public final class GroupLag {
     private final Consumer<GroupFigures> figures;
     private final Map<TopicIdPartition, EndHistory> histories = new HashMap<>();
     private final Map<TopicIdPartition, Long> logStarts = new HashMap<>();
+
+    /**
+     * Whether a committed offset is that of a transaction marker. A consumer that has read everything may stay there, and loses nothing
+     * when it is deleted. That can only be looked up while the offset exists, and is done when it is the last one of its log.
+     */
+    private final Map<Position, Boolean> isMarker = new HashMap<>();
+
+    private record Position(TopicIdPartition id, long offset) {}
 
     /** The partitions whose leaders answered in the last look. The histories of the others end earlier. */
     private Set<TopicIdPartition> answered = Set.of();
@@ -98,7 +103,7 @@ public final class GroupLag {
     private final class Look {
         private final List<GroupSummary> groups;
         private final Map<String, List<GroupOffset>> committed = new LinkedHashMap<>();
-        private final Map<String, GroupDescription> queues = new LinkedHashMap<>();
+        private final Map<String, GroupDescription> shareGroups = new LinkedHashMap<>();
         private final Map<String, Set<TopicIdPartition>> assigned = new HashMap<>();
         private final Map<String, Set<TopicIdPartition>> read = new HashMap<>();
         private int looked;
@@ -120,7 +125,7 @@ public final class GroupLag {
 
         private void take(GroupDescription group) {
             if (group.type() == GroupType.SHARE) {
-                queues.put(group.group(), group);
+                shareGroups.put(group.group(), group);
                 take(group.group(), group.offsets(), Set.of());
             } else {
                 take(
@@ -136,7 +141,7 @@ public final class GroupLag {
             Set<TopicIdPartition> all = new HashSet<>(ofMembers);
             found.forEach(offset -> all.add(offset.id()));
             // A redrive begins at the earliest letter wherever it has no offset.
-            if (!queues.containsKey(group) && !group.startsWith(DeadLetterHeaders.REDRIVE_GROUP_PREFIX)) {
+            if (!shareGroups.containsKey(group) && !group.startsWith(DeadLetterHeaders.REDRIVE_GROUP_PREFIX)) {
                 all.addAll(siblings(all));
             }
             lags += settings.get().ofPartitions()
@@ -168,8 +173,32 @@ public final class GroupLag {
                     ask -> ask.setLatest(true),
                     found -> ends.ask(image.get(), found.keySet(), ask -> ask.setEarliest(true), starts -> {
                         logStarts.putAll(starts);
-                        finish(found);
+                        askForMarkers(found);
                     }));
+        }
+
+        private void askForMarkers(Map<TopicIdPartition, Long> found) {
+            Set<Position> positions = committed.entrySet().stream()
+                    .filter(group -> !shareGroups.containsKey(group.getKey()))
+                    .flatMap(group -> group.getValue().stream())
+                    .map(offset -> new Position(offset.id(), offset.offset()))
+                    // A truncated log can get another batch at the same offset.
+                    .filter(position -> position.offset() < found.getOrDefault(position.id(), Long.MAX_VALUE))
+                    .collect(Collectors.toSet());
+            isMarker.keySet().retainAll(positions);
+            List<TopicIdPartition> unknown = found.keySet().stream()
+                    .filter(id -> {
+                        Position last = new Position(id, found.get(id) - 1);
+                        return positions.contains(last) && !isMarker.containsKey(last);
+                    })
+                    .toList();
+            ends.ask(image.get(), unknown, ask -> ask.setTrailingMarker(true), markers -> {
+                markers.forEach((id, marker) -> {
+                    long last = found.get(id) - 1;
+                    isMarker.put(new Position(id, last), marker == last);
+                });
+                finish(found);
+            });
         }
 
         private void finish(Map<TopicIdPartition, Long> found) {
@@ -178,18 +207,18 @@ public final class GroupLag {
             found.forEach((id, end) ->
                     histories.computeIfAbsent(id, fresh -> new EndHistory()).note(end, nowMs));
             List<GroupFigures.Lag> all = new ArrayList<>();
-            List<GroupFigures.Queue> waiting = new ArrayList<>();
+            List<ShareGroupSample> samples = new ArrayList<>();
             committed.forEach((group, ofGroup) -> {
-                GroupDescription queue = queues.get(group);
-                if (queue == null) {
+                GroupDescription shareGroup = shareGroups.get(group);
+                if (shareGroup == null) {
                     all.addAll(lags(group, read.get(group), ofGroup, assigned.get(group), nowMs));
                 } else {
-                    waiting.addAll(figures(queue, nowMs));
+                    samples.add(sample(shareGroup, nowMs));
                 }
             });
             Map<String, Integer> members = new LinkedHashMap<>();
             groups.subList(0, looked).forEach(group -> members.put(group.group(), group.members()));
-            figures.accept(new GroupFigures(groups.size(), members, all, groups.size() - looked, waiting));
+            figures.accept(new GroupFigures(groups.size(), members, all, groups.size() - looked, samples));
             start();
         }
     }
@@ -236,7 +265,7 @@ public final class GroupLag {
             return new GroupFigures.Lag(group, topic, partition, 0, 0, 1, 0, hasMember);
         }
         long next = Math.max(position, start);
-        long deleted = position < 0 ? 0 : next - position;
+        long firstUnread = isMarker.getOrDefault(new Position(id, position), false) ? position + 1 : position;
         return new GroupFigures.Lag(
                 group,
                 topic,
@@ -244,47 +273,25 @@ public final class GroupLag {
                 Math.max(0, history.end() - next),
                 history.ageMs(next, nowMs),
                 answered.contains(id) ? 0 : 1,
-                // A consumer that has read everything may stay behind a transaction's marker.
-                deleted == 1 ? 0 : deleted,
+                position < 0 ? 0 : Math.max(0, start - firstUnread),
                 hasMember);
     }
 
-    private List<GroupFigures.Queue> figures(GroupDescription queue, long nowMs) {
-        long wallMs = loop.clock().wallMs();
-        boolean hasWorkers = !queue.members().isEmpty();
-        Map<String, List<QueuePartition>> partitions = new TreeMap<>();
-        Map<String, Long> oldestMs = new HashMap<>();
-        Map<String, Integer> unknown = new HashMap<>();
-        for (GroupOffset start : queue.offsets()) {
+    private ShareGroupSample sample(GroupDescription group, long nowMs) {
+        List<ShareGroupSample.Partition> partitions = new ArrayList<>();
+        for (GroupOffset start : group.offsets()) {
             TopicImage topic = image.get().topic(start.id().topicId());
             EndHistory history = histories.get(start.id());
-            if (topic != null && !answered.contains(start.id())) {
-                unknown.merge(topic.name(), 1, Integer::sum);
-                partitions.computeIfAbsent(topic.name(), first -> new ArrayList<>());
-            }
-            if (topic != null && history != null) {
-                ShareWindow window =
-                        StoredWindows.parse(queue.claims().getOrDefault(start.id(), ShareClaim.getDefaultInstance()));
-                long logStart = logStarts.getOrDefault(start.id(), 0L);
-                partitions
-                        .computeIfAbsent(topic.name(), first -> new ArrayList<>())
-                        .add(StoredWindows.describe(start.offset(), window, logStart, history.end(), hasWorkers, wallMs)
-                                .build());
-                StoredWindows.Oldest oldest = StoredWindows.oldest(start.offset(), window, hasWorkers, wallMs);
-                // A delay or a backoff does not count as waiting.
-                oldestMs.merge(
+            if (topic != null) {
+                partitions.add(new ShareGroupSample.Partition(
                         topic.name(),
-                        Math.min(wallMs - oldest.dueMs(), history.ageMs(Math.max(logStart, oldest.offset()), nowMs)),
-                        Math::max);
+                        start,
+                        answered.contains(start.id()),
+                        logStarts.getOrDefault(start.id(), 0L),
+                        history == null ? -1 : history.end(),
+                        offset -> history == null ? 0 : history.ageMs(offset, nowMs)));
             }
         }
-        return partitions.entrySet().stream()
-                .map(topic -> new GroupFigures.Queue(
-                        queue.group(),
-                        topic.getKey(),
-                        topic.getValue(),
-                        oldestMs.getOrDefault(topic.getKey(), 0L),
-                        unknown.getOrDefault(topic.getKey(), 0)))
-                .toList();
+        return new ShareGroupSample(group, partitions);
     }
 }

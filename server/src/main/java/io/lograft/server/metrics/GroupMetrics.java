@@ -1,7 +1,7 @@
 package io.lograft.server.metrics;
 
 import io.lograft.features.api.monitoring.Readings;
-import io.lograft.proto.v1.QueuePartition;
+import io.lograft.features.api.monitoring.ShareGroupSample;
 import io.lograft.server.lag.GroupFigures;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -22,28 +22,20 @@ public final class GroupMetrics {
         metrics.bindAll(Metric.GROUP_LAG_SECONDS, into -> read(into, lag -> lag.ms() / MS_PER_SECOND));
         metrics.bindAll(Metric.GROUP_LAG_UNKNOWN, into -> {
             sumByTopic(into, GroupFigures.Lag::unknownPartitions);
-            newest.queues().forEach(queue -> into.value(queue.unknownPartitions(), queue.queue(), queue.topic()));
+            newest.shareGroups()
+                    .forEach(sample -> sample.partitions().stream()
+                            .collect(Collectors.groupingBy(
+                                    ShareGroupSample.Partition::topic,
+                                    Collectors.summingInt(partition -> partition.answered() ? 0 : 1)))
+                            .forEach((topic, unknown) ->
+                                    into.value(unknown, sample.group().group(), topic)));
         });
         metrics.bindAll(Metric.GROUP_DELETED_UNREAD, into -> sumByTopic(into, GroupFigures.Lag::deleted));
-        metrics.bindAll(Metric.QUEUE_WAITING, into -> sum(into, QueuePartition::getWaiting));
-        metrics.bindAll(Metric.QUEUE_IN_FLIGHT, into -> sum(into, QueuePartition::getInFlight));
-        metrics.bindAll(Metric.QUEUE_DELAYED, into -> sum(into, QueuePartition::getDelayed));
-        metrics.bindAll(Metric.QUEUE_FAILING, into -> sum(into, QueuePartition::getFailing));
-        metrics.bindAll(Metric.QUEUE_DEAD_PENDING, into -> sum(into, QueuePartition::getDeadPending));
-        metrics.bindAll(Metric.QUEUE_DEAD_LETTERED, into -> sum(into, QueuePartition::getDeadLettered));
-        metrics.bindAll(Metric.QUEUE_DISCARDED, into -> sum(into, QueuePartition::getDiscarded));
-        metrics.bindAll(
-                Metric.QUEUE_OLDEST,
-                into -> newest.queues().forEach(queue -> show(into, queue, (double) queue.oldestMs() / MS_PER_SECOND)));
     }
 
     /** Shows these figures from now on. */
     public void show(GroupFigures figures) {
         newest = figures;
-    }
-
-    public GroupFigures newest() {
-        return newest;
     }
 
     private void sumByTopic(Readings into, ToDoubleFunction<GroupFigures.Lag> value) {
@@ -63,21 +55,6 @@ public final class GroupMetrics {
             } else {
                 into.value(value.applyAsDouble(lag), lag.group(), lag.topic(), Integer.toString(lag.partition()));
             }
-        }
-    }
-
-    private void sum(Readings into, ToDoubleFunction<QueuePartition> value) {
-        newest.queues()
-                .forEach(queue -> show(
-                        into,
-                        queue,
-                        queue.partitions().stream().mapToDouble(value).sum()));
-    }
-
-    /** A lower bound of 0 says nothing, and would look like a queue that has no work. */
-    private static void show(Readings into, GroupFigures.Queue queue, double value) {
-        if (value > 0 || queue.unknownPartitions() == 0) {
-            into.value(value, queue.queue(), queue.topic());
         }
     }
 }

@@ -73,6 +73,7 @@ final class HeapBroker {
                 (directory, reason) -> {
                     throw new IllegalStateException(reason);
                 });
+        logs.begin(incarnation.toByteArray(), 1);
         NodeOptions options = options(id);
         BrokerAssembly assembly = new BrokerAssembly(
                 new BrokerSettings(options, DataPlaneOptions.of(id), 0),

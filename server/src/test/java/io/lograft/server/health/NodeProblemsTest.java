@@ -5,7 +5,6 @@ import static io.lograft.metadata.image.TestImages.cluster;
 import static io.lograft.metadata.image.TestImages.partitions;
 import static io.lograft.metadata.image.TestImages.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Clock;
 import io.lograft.base.TopicId;
@@ -14,19 +13,17 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
-import io.lograft.features.api.monitoring.RecentGrowth;
-import io.lograft.features.links.copy.LinkFigures;
-import io.lograft.features.links.copy.LinkProblems;
 import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.v1.BrokerProblem;
-import io.lograft.proto.v1.QueuePartition;
 import io.lograft.server.lag.GroupFigures;
 import io.lograft.server.security.SecurityFigures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class NodeProblemsTest {
@@ -46,24 +43,19 @@ final class NodeProblemsTest {
     }
 
     @Test
-    void discardedRecordsStayAProblemForAnHourAlthoughNobodyAsks() {
-        problems.watch(new GroupProblems(1, () -> groups, clock));
-        groups =
-                new GroupFigures(1, Map.of(), List.of(), 0, List.of(new GroupFigures.Queue("q", "t", List.of(), 0, 1)));
-        scheduler.runFor(20_000);
-        groups = queueWith(7);
-        scheduler.runFor(20_000);
-        assertEquals(List.of(), kinds(), "an earlier coordinator has counted them");
-        groups = queueWith(22);
-        scheduler.runFor(RecentGrowth.REMEMBERED_MS - 20_000);
-        assertTrue(problems.describe().getProblems(0).getWhat().contains("lost 15 records"));
-        scheduler.runFor(40_000);
-        assertEquals(List.of(), kinds());
+    void aWatchedCheckRunsAlthoughNobodyAsks() {
+        AtomicInteger looks = new AtomicInteger();
+        problems.watch(() -> {
+            looks.incrementAndGet();
+            return Stream.empty();
+        });
+        scheduler.runFor(25_000);
+        assertEquals(3, looks.get());
     }
 
     @Test
     void aGroupThatRetentionHasOvertakenIsAProblemOnlyWhereItHasAMember() {
-        problems.add(new GroupProblems(1, () -> groups, clock));
+        problems.add(new GroupProblems(1, () -> groups));
         for (int members = 0; members <= 1; members++) {
             groups = new GroupFigures(
                     1, Map.of("g", 1), List.of(new GroupFigures.Lag("g", "t", -1, 0, 0, 0, 9, members > 0)), 0);
@@ -100,32 +92,6 @@ final class NodeProblemsTest {
                         "certificate-expired CRITICAL",
                         "certificate-reload-failed DEGRADED"),
                 kinds());
-    }
-
-    @Test
-    void aLinkThatCopiesNothingIsAProblem() {
-        Map<String, LinkFigures.Lag> behind = Map.of("t", new LinkFigures.Lag(0, 61_000, true));
-        problems.add(new LinkProblems(
-                () -> List.of(
-                        new LinkFigures("well", false, Map.of(), 0, List.of(), 9, 0),
-                        new LinkFigures("a", true, behind, 0, List.of(), 0, 0),
-                        new LinkFigures("b", false, behind, 0, List.of(), 0, 5),
-                        new LinkFigures("c", false, Map.of(), 0, List.of("no topic"), 0, 0)),
-                clock));
-        assertEquals(
-                List.of(
-                        "link-paused DEGRADED",
-                        "link-records-missed DEGRADED",
-                        "link-behind DEGRADED",
-                        "link-problem DEGRADED"),
-                kinds());
-    }
-
-    private static GroupFigures queueWith(long discarded) {
-        QueuePartition partition =
-                QueuePartition.newBuilder().setDiscarded(discarded).build();
-        return new GroupFigures(
-                1, Map.of(), List.of(), 0, List.of(new GroupFigures.Queue("q", "t", List.of(partition), 0, 0)));
     }
 
     private List<String> kinds() {

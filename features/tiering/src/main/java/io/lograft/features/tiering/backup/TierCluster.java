@@ -3,12 +3,15 @@ package io.lograft.features.tiering.backup;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.background.Background;
 import io.lograft.broker.group.OffsetSender;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.features.tiering.partition.Bucket;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
 import io.lograft.proto.internal.v1.TierChange;
@@ -43,6 +46,14 @@ record TierCluster(int brokerId, TierResources node, Background background) {
                 throw new LograftException(ErrorCode.NO_CONTROLLER, "the controller did not respond; retry");
             }
             return image();
+        });
+    }
+
+    /** Returns -1 for a deleted partition. From any thread. */
+    CompletableFuture<Integer> currentLeaderEpoch(TopicIdPartition id) {
+        return LoopFutures.on(loop(), this::currentImage).thenApply(image -> {
+            PartitionImage partition = image.partition(id);
+            return partition == null ? -1 : partition.leaderEpoch();
         });
     }
 

@@ -42,6 +42,9 @@ public final class Tiers implements Feature {
     // Owned by the cluster's loop.
     private String storeId = "";
 
+    /** Whether the store has lacked both its marker and its metadata. It may then be another one, such as an empty mount point. */
+    private boolean foundEmpty;
+
     private record Jobs(
             Backups backups,
             OffsetBackups offsets,
@@ -97,6 +100,7 @@ public final class Tiers implements Feature {
     }
 
     void start(TierCluster own) {
+        node.storage().setLeaderEpochs(own::currentLeaderEpoch);
         own.loop().execute(() -> tick(own, new Jobs(own)));
     }
 
@@ -153,13 +157,22 @@ public final class Tiers implements Feature {
 
     /** In another cluster's prefix, a backup would overwrite that cluster's, and delete its topics. */
     private CompletableFuture<Void> requireOwned(TierCluster own) {
-        return new StoreCheck(own).isTaken().thenAccept(taken -> {
-            if (taken) {
+        StoreCheck check = new StoreCheck(own);
+        return check.owner().thenCompose(owner -> {
+            if (owner.isPresent() && !owner.get().equals(own.image().clusterId())) {
                 storeId = "";
                 refuse(own, "another cluster has taken it; give each cluster its own prefix");
                 throw new LograftException(
                         ErrorCode.INVALID_CONFIG, own.node().storage().obstacle());
             }
+            if (owner.isPresent()) {
+                foundEmpty = false;
+                return LoopFutures.done();
+            }
+            return check.hasMetadata().thenCompose(hasMetadata -> {
+                foundEmpty |= !hasMetadata;
+                return foundEmpty || storeId.isEmpty() ? LoopFutures.done() : check.markAgain(storeId);
+            });
         });
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.features.tiering.partition;
 
+import io.lograft.base.Backoff;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicIdPartition;
@@ -9,11 +10,13 @@ import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.Tiering;
+import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
 import io.lograft.proto.tier.v1.SpanningTransaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * and after any failure the manifest is claimed again. Owned by the partition's loop.
  */
 final class TierLeader {
-    private static final int RETRY_TICKS_MAX = 8;
+    private static final Backoff RETRY_TICKS = new Backoff(1, 8);
     private static final long REWRITE_MS_MIN = 24 * 3_600_000L;
     private static final long NOTHING_PENDING = Long.MAX_VALUE;
 
@@ -57,7 +60,7 @@ final class TierLeader {
     private boolean nothingToDelete;
     private boolean running;
     private long retryAtMs = Long.MIN_VALUE;
-    private int retryTicks = 1;
+    private int failures;
     private String problem = "";
 
     /** Whether the problem is that the store has lost something. */
@@ -221,8 +224,7 @@ final class TierLeader {
                     version = null;
                     problem = String.valueOf(why.getMessage());
                     unusable = UnusableObject.caused(why);
-                    retryAtMs = loop.clock().monotonicMs() + retryTicks * settings.tickMs();
-                    retryTicks = Math.min(RETRY_TICKS_MAX, 2 * retryTicks);
+                    retryAtMs = loop.clock().monotonicMs() + RETRY_TICKS.delayMs(++failures) * settings.tickMs();
                 });
     }
 
@@ -233,7 +235,14 @@ final class TierLeader {
             }
             superseded |= found.filter(stored -> stored.value().getLeaderEpoch() > leaderEpoch)
                     .isPresent();
+            boolean mayRebuild = found.isEmpty()
+                    && manifest.getExtentsCount() == 0
+                    && mode() == Tiering.Mode.UPLOAD
+                    && !log.hasEvicted();
             return objects.claim(found, leaderEpoch, superseded ? Manifest.getDefaultInstance() : manifest)
+                    .exceptionallyCompose(failure -> mayRebuild && UnusableObject.caused(failure)
+                            ? rebuild()
+                            : CompletableFuture.failedFuture(failure))
                     .thenApply(claimed -> {
                         if (!claimed.value().getExtentsList().equals(manifest.getExtentsList())) {
                             retention.forget();
@@ -250,6 +259,36 @@ final class TierLeader {
                         return true;
                     });
         });
+    }
+
+    /**
+     * Replaces a lost manifest that nobody remembers. The new one makes orphans of the former objects, so it is written only when the whole
+     * log is uploaded again, and not by a deposed leader, whose successor may still have the lost one.
+     */
+    private CompletableFuture<Bucket.Stored<Manifest>> rebuild() {
+        problem = "the store has lost its manifest, and the leader is uploading the whole log again";
+        unusable = true;
+        // Replicas that have read the lost manifest accept only a higher revision, and no manifest is written once per
+        // millisecond.
+        Manifest.Builder draft = Manifests.emptied(Manifest.getDefaultInstance(), log.startOffset(), wallMs())
+                .setRevision(wallMs())
+                .setLeaderEpoch(leaderEpoch)
+                .setCompacted(config.compact())
+                .setBegunAtMs(wallMs());
+        RemoteStorage storage = objects.bucket().storage();
+        return LoopFutures.onLoopUnlessDone(loop, storage.leaderEpochs().current(log.id()))
+                .thenCompose(current -> {
+                    if (current != leaderEpoch) {
+                        throw StoreFailures.notReady("the leadership has ended");
+                    }
+                    return LoopFutures.repeat(
+                            loop, () -> upload(draft).run(true).thenApply(reached -> !reached));
+                })
+                .thenCompose(uploaded -> objects.replace(draft, null))
+                .thenApply(stored -> {
+                    storage.onRepaired();
+                    return stored;
+                });
     }
 
     /** An empty manifest makes orphans of the objects. */
@@ -285,6 +324,10 @@ final class TierLeader {
                     : sweep.step(manifest);
         }
         requireContinuity();
+        Optional<Extent> lostPage = scrub.takePageToReplace();
+        if (lostPage.isPresent()) {
+            return replace(lostPage.get()).thenApply(nothing -> true);
+        }
         // Retention may need a lost page of a backup that is about to be rewritten.
         return (manifest.getCompacted() && scrub.lostObjects() > 0
                         ? LoopFutures.done()
@@ -292,9 +335,26 @@ final class TierLeader {
                 .thenCompose(nothing -> closed ? CompletableFuture.completedFuture(false) : update())
                 .thenCompose(more -> sweep.step(manifest).thenApply(moreToDelete -> {
                     problem = "";
-                    retryTicks = 1;
+                    failures = 0;
                     return more || moreToDelete;
                 }));
+    }
+
+    /** The first write makes any later leader look for the orphans that a failure leaves. */
+    private CompletableFuture<Void> replace(Extent lostPage) {
+        sweep.searchAgainFrom(lostPage.getStartOffset(), manifest);
+        return commit(Manifests.from(manifest, log.startOffset(), wallMs()), false)
+                .thenCompose(nothing -> new PageRepair(objects, manifest, log, lostPage, this::upload).run())
+                .thenCompose(
+                        extents -> commit(manifest.toBuilder().clearExtents().addAllExtents(extents), false))
+                .thenRun(() -> {
+                    retention.forget();
+                    scrub.onReplaced(lostPage);
+                });
+    }
+
+    private Upload upload(Manifest.Builder draft) {
+        return new Upload(objects, log, draft, config.maxMessageBytes(), () -> closed);
     }
 
     /** Overwriting the store could destroy the only copy of records. */
@@ -339,7 +399,7 @@ final class TierLeader {
             draft.setCompacted(backup).setBegunAtMs(nowMs);
             retention.forget();
         }
-        return new Upload(objects, log, draft, config.maxMessageBytes(), () -> closed)
+        return upload(draft)
                 .run(overdue || rewrites)
                 .thenCompose(reached -> commit(draft, rewrites).thenApply(nothing -> {
                     if (reached) {

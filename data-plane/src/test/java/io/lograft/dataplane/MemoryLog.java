@@ -96,13 +96,13 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
     }
 
     @Override
-    public long startOffset() {
+    public long logStartOffset() {
         return image.start;
     }
 
     @Override
     public long durableStartOffset() {
-        return startOffset();
+        return logStartOffset();
     }
 
     @Override

@@ -47,8 +47,8 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     }
 
     @Override
-    public long startOffset() {
-        return real.startOffset();
+    public long logStartOffset() {
+        return real.logStartOffset();
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     private void onCut(Runnable done) {
         while (!batches.isEmpty()
                 && (RecordBatch.of(batches.get(batches.size() - 1)).nextOffset() > real.endOffset()
-                        || real.endOffset() == real.localStartOffset())) {
+                        || real.endOffset() == real.localLogStartOffset())) {
             batches.remove(batches.size() - 1);
         }
         done.run();
@@ -237,8 +237,8 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     }
 
     @Override
-    public long localStartOffset() {
-        return real.localStartOffset();
+    public long localLogStartOffset() {
+        return real.localLogStartOffset();
     }
 
     @Override

@@ -70,7 +70,7 @@ final class AppendAndRead {
         long[] bytes = new long[1];
         long cpuBefore = processCpuNs();
         long begin = System.nanoTime();
-        store.loop.execute(() -> readOn(log, log.startOffset(), bytes, done));
+        store.loop.execute(() -> readOn(log, log.logStartOffset(), bytes, done));
         done.await();
         return figures(
                 "cold read, checked",

@@ -137,12 +137,12 @@ public final class HostedReplica<I> implements ReplicaListener {
     @Override
     public void onCut() {
         ReplicaLog log = partition.log();
-        boolean held = log.startOffset() <= committed.endOffset() && committed.endOffset() <= log.endOffset();
+        boolean held = log.logStartOffset() <= committed.endOffset() && committed.endOffset() <= log.endOffset();
         if (!held) {
             LOG.warn(
                     "{}: the log was truncated to {}..{}, and its state had been read up to {}; reloading it",
                     partition.id(),
-                    log.startOffset(),
+                    log.logStartOffset(),
                     log.endOffset(),
                     committed.endOffset());
         }
@@ -165,7 +165,7 @@ public final class HostedReplica<I> implements ReplicaListener {
     }
 
     private Applied<I> startOfLog() {
-        return new Applied<>(host.stateMachine().empty(), partition.log().startOffset());
+        return new Applied<>(host.stateMachine().empty(), partition.log().logStartOffset());
     }
 
     /** Goes on from here; what is being read is dropped. */
@@ -218,7 +218,7 @@ public final class HostedReplica<I> implements ReplicaListener {
             return;
         }
         ReplicaLog log = partition.log();
-        if (applied.endOffset() < log.startOffset()) {
+        if (applied.endOffset() < log.logStartOffset()) {
             rewind(startOfLog());
             goOn();
             return;

@@ -18,16 +18,16 @@ public interface ReplicaLog {
     TopicIdPartition id();
 
     /** First offset that can be read. */
-    long startOffset();
+    long logStartOffset();
 
     /** First offset on the disk. Tiered storage has those before it. */
-    default long localStartOffset() {
-        return startOffset();
+    default long localLogStartOffset() {
+        return logStartOffset();
     }
 
     /** Whether some records are only in tiered storage. */
     default boolean hasEvicted() {
-        return startOffset() < localStartOffset();
+        return logStartOffset() < localLogStartOffset();
     }
 
     /** Tiered storage is known to have the log below this offset. */
@@ -40,7 +40,7 @@ public interface ReplicaLog {
         return Optional.empty();
     }
 
-    /** The start offset that survives a power cut. It follows {@link #startOffset} with the next sync of the checkpoint. */
+    /** The start offset that survives a power cut. It follows {@link #logStartOffset} with the next sync of the checkpoint. */
     long durableStartOffset();
 
     /** Offset that the next record gets. */
@@ -128,7 +128,7 @@ public interface ReplicaLog {
 
     /** For a consumer, the end of an epoch for which {@link #endOffsetFor} knows none; -1 if it is not known yet. */
     default long endOfOlderEpoch(int epoch) {
-        return tiered().map(tiered -> tiered.endOfEvictedEpoch(epoch)).orElseGet(this::localStartOffset);
+        return tiered().map(tiered -> tiered.endOfEvictedEpoch(epoch)).orElseGet(this::localLogStartOffset);
     }
 
     /** The newest epoch starts, at most {@code max}, in ascending order. */
@@ -186,7 +186,7 @@ public interface ReplicaLog {
         /** {@link #positionOffset} grew. */
         void onPosition(long positionOffset);
 
-        /** {@link #startOffset} grew: by retention, or because it was asked to. */
+        /** {@link #logStartOffset} grew: by retention, or because it was asked to. */
         void onStartOffset();
 
         /** {@link #durableStartOffset} grew. */

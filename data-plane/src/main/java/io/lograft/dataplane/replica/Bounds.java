@@ -11,6 +11,6 @@ final class Bounds {
      * its end (a tail may have been cut), and never below its start (only what is committed is ever removed there).
      */
     static long knownHighWatermark(ReplicaLog log) {
-        return Math.max(log.localStartOffset(), Math.min(log.highWatermark(), log.endOffset()));
+        return Math.max(log.localLogStartOffset(), Math.min(log.highWatermark(), log.endOffset()));
     }
 }

@@ -30,12 +30,12 @@ final class CopyStart {
 
     /** At most the log's start: less if it is known that a batch begins there that holds it. */
     long offset() {
-        return ofStart == log.localStartOffset() ? offset : log.localStartOffset();
+        return ofStart == log.localLogStartOffset() ? offset : log.localLogStartOffset();
     }
 
     /** Looks at the first batch, unless it is known. */
     void find(Finding finding) {
-        long start = log.localStartOffset();
+        long start = log.localLogStartOffset();
         if (ofStart == start) {
             finding.onFound(offset);
             return;

@@ -154,11 +154,11 @@ public final class FollowerState {
                 leaderEpoch,
                 context.ownBrokerEpoch(),
                 context.store().directoryId(id()),
-                log.startOffset(),
+                log.logStartOffset(),
                 end,
                 tail,
                 space,
-                log.health().state() == LogStore.Health.LOSSY ? log.localStartOffset() : 0);
+                log.health().state() == LogStore.Health.LOSSY ? log.localLogStartOffset() : 0);
     }
 
     /** The leader does not take the offer, or ends an attempt that had begun. */
@@ -175,7 +175,7 @@ public final class FollowerState {
             return;
         }
         EpochEnd own = log.endOffsetFor(leaderEnd.epoch());
-        long ownEnd = own.epoch() < 0 ? log.localStartOffset() : own.endOffset();
+        long ownEnd = own.epoch() < 0 ? log.localLogStartOffset() : own.endOffset();
         long target = Math.min(ownEnd, leaderEnd.endOffset());
         if (target >= log.endOffset()) {
             LOG.warn(
@@ -189,7 +189,7 @@ public final class FollowerState {
             offerAfterPause();
             return;
         }
-        if (target < log.localStartOffset()) {
+        if (target < log.localLogStartOffset()) {
             // Tiered storage may have the records below; the leader says so when this empty log is behind its own.
             long offset = log.hasEvicted() ? 0 : target;
             cut(offset, () -> log.resetTo(offset, this::onCutDone));
@@ -297,7 +297,7 @@ public final class FollowerState {
             return;
         }
         raiseHighWatermark(push.highWatermark());
-        if (push.logStartOffset() > log.startOffset()) {
+        if (push.logStartOffset() > log.logStartOffset()) {
             log.advanceStartOffset(Math.min(push.logStartOffset(), highWatermark));
         }
         if (push.uploadedEndOffset() > 0 || log.uploadedEndOffset() > 0) {
@@ -309,7 +309,7 @@ public final class FollowerState {
     /** A replica that has lost its log start offset must get it back: as the leader it would delete what the store has below its own. */
     private void onUploaded(TieredLog tiered, PushedBatches push) {
         tiered.noteUploaded(push.uploadedEndOffset());
-        if (push.logStartOffset() < log.startOffset() && log.localStartOffset() <= push.uploadedEndOffset()) {
+        if (push.logStartOffset() < log.logStartOffset() && log.localLogStartOffset() <= push.uploadedEndOffset()) {
             tiered.lowerStartOffset(push.logStartOffset());
         }
     }

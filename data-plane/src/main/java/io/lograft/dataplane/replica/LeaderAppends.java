@@ -82,7 +82,7 @@ final class LeaderAppends {
 
     /** Takes a produce whose leader epoch is right; {@code missing} in-sync replicas refuse it. */
     void produce(Acks acks, int missing, long timeoutMs, ByteBuffer batch, LogConfig config, ProduceReply reply) {
-        reply.onLogStartOffset(log.startOffset());
+        reply.onLogStartOffset(log.logStartOffset());
         if (missing > 0) {
             refuse(reply, ErrorCode.NOT_ENOUGH_REPLICAS, missingMessage(missing));
             return;

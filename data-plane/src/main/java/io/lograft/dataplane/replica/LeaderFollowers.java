@@ -72,7 +72,7 @@ final class LeaderFollowers {
         this.highWatermark = highWatermark;
         this.gauges = gauges;
         this.onChange = onChange;
-        this.deletedBelow = log.startOffset();
+        this.deletedBelow = log.logStartOffset();
         this.isr = new IsrTracker(context.brokerId(), state.isr(), state.partitionEpoch(), state.recovering());
         keepReplicas(state.replicas());
     }
@@ -116,7 +116,7 @@ final class LeaderFollowers {
         Lag slowest = Lag.NONE;
         for (ReplicaProgress other : others.values()) {
             boolean member = isr.isInMaximal(other.brokerId());
-            long known = Math.max(other.positionOffset(), member ? highWatermark.offset() : log.localStartOffset());
+            long known = Math.max(other.positionOffset(), member ? highWatermark.offset() : log.localLogStartOffset());
             slowest = slowest.max(other.lag(log.endOffset() - known, context.nowMs()));
         }
         return slowest;
@@ -235,7 +235,7 @@ final class LeaderFollowers {
     }
 
     private void answer(Offer offer, OfferAnswers answers, ReplicaProgress replica) {
-        long start = copyStart == null ? log.localStartOffset() : copyStart.offset();
+        long start = copyStart == null ? log.localLogStartOffset() : copyStart.offset();
         LogAgreement.Verdict verdict = LogAgreement.compare(offer, start, log.endOffset(), log::endOffsetFor);
         switch (hasHole(offer) ? LogAgreement.Kind.RESET : verdict.kind()) {
             case TRUNCATE -> answers.truncateTo(verdict.end());
@@ -252,7 +252,7 @@ final class LeaderFollowers {
     /** Whether a replica that cannot be elected has lost records that the store may not have. */
     private boolean hasHole(Offer offer) {
         return (state.config().tiering().isEnabled() || log.hasEvicted())
-                && offer.lossyStartOffset() > Math.max(log.localStartOffset(), log.uploadedEndOffset())
+                && offer.lossyStartOffset() > Math.max(log.localLogStartOffset(), log.uploadedEndOffset())
                 && !isr.isInMaximal(offer.brokerId())
                 && !state.elr().contains(offer.brokerId());
     }
@@ -569,7 +569,7 @@ final class LeaderFollowers {
                     log.id(),
                     replica.brokerId(),
                     nextOffset,
-                    log.localStartOffset());
+                    log.localLogStartOffset());
             copyStart = null;
             replica.detach();
             evaluate();

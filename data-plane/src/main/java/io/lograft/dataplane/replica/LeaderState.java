@@ -182,11 +182,11 @@ final class LeaderState implements ReplicaExtension.Leader {
         }
         long bound = query.readCommitted() ? log.lastStableOffset(highWatermark.offset()) : highWatermark.offset();
         switch (query.kind()) {
-            case EARLIEST -> reply.onOffset(log.startOffset(), -1, epochAt(log.startOffset()));
-            case EARLIEST_LOCAL -> reply.onOffset(log.localStartOffset(), -1, epochAt(log.localStartOffset()));
+            case EARLIEST -> reply.onOffset(log.logStartOffset(), -1, epochAt(log.logStartOffset()));
+            case EARLIEST_LOCAL -> reply.onOffset(log.localLogStartOffset(), -1, epochAt(log.localLogStartOffset()));
             case UPLOADED_END -> {
                 long end = log.uploadedEndOffset();
-                reply.onOffset(end > log.startOffset() ? end : -1, -1, -1);
+                reply.onOffset(end > log.logStartOffset() ? end : -1, -1, -1);
             }
             case LATEST -> reply.onOffset(bound, -1, leaderEpoch);
             case TRAILING_MARKER -> TrailingMarker.find(log, bound, callbackOf(reply));
@@ -260,7 +260,7 @@ final class LeaderState implements ReplicaExtension.Leader {
         }
         long target = beforeOffset < 0 ? end : beforeOffset;
         log.advanceStartOffset(target);
-        if (log.startOffset() < target) {
+        if (log.logStartOffset() < target) {
             reply.onError(
                     ErrorCode.NOT_READY,
                     "the files of " + id()
@@ -268,8 +268,8 @@ final class LeaderState implements ReplicaExtension.Leader {
                     context.hint(id()));
             return;
         }
-        followers.onDeletion(log.startOffset());
-        deletions.add(log.startOffset(), reply);
+        followers.onDeletion(log.logStartOffset());
+        deletions.add(log.logStartOffset(), reply);
     }
 
     void onDurableStart() {

@@ -144,7 +144,7 @@ public final class MirrorLeader {
         if (forAppends) {
             log.prepare();
         }
-        long start = log.startOffset();
+        long start = log.logStartOffset();
         long committed = leader.highWatermark();
         long end = log.endOffset();
         boolean writable = log.isWritable();
@@ -164,7 +164,7 @@ public final class MirrorLeader {
             @Override
             public void onError(ErrorCode code, String message) {
                 // Only an adopted log, whose batches are all that can be compared, waits for tiered storage.
-                if (log.localStartOffset() == end && mirroring.sinceEpoch() == 0) {
+                if (log.localLogStartOffset() == end && mirroring.sinceEpoch() == 0) {
                     onBatches(List.of(), end);
                 } else {
                     result.completeExceptionally(new LograftException(code, message));
@@ -201,6 +201,6 @@ public final class MirrorLeader {
         if (mirroring.mode() == Mirroring.Mode.MIRRORED) {
             log.advanceStartOffset(Math.min(offset, leader.highWatermark()));
         }
-        return CompletableFuture.completedFuture(log.startOffset());
+        return CompletableFuture.completedFuture(log.logStartOffset());
     }
 }

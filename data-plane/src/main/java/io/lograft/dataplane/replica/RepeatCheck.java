@@ -188,7 +188,7 @@ final class RepeatCheck {
         @Override
         public void onError(ErrorCode code, String message) {
             end(() -> repeat.unproven(
-                    earlier.baseOffset() < log.startOffset() ? removed(earlier) : notCompared(message)));
+                    earlier.baseOffset() < log.logStartOffset() ? removed(earlier) : notCompared(message)));
         }
 
         /** A batch that was drained meanwhile has been answered, and its bytes may be in other use. */

@@ -84,15 +84,15 @@ final class ReplicaReads {
             return;
         }
         long offset = subscription.offset();
-        if (offset < log.startOffset() || (isReady() && offset > log.endOffset())) {
+        if (offset < log.logStartOffset() || (isReady() && offset > log.endOffset())) {
             endOutOfRange(
                     subscription,
-                    "offset " + offset + " is outside the log, which holds " + log.startOffset() + " to "
+                    "offset " + offset + " is outside the log, which holds " + log.logStartOffset() + " to "
                             + log.endOffset() + "; seek to its start or end");
             return;
         }
         long stableOffset = log.lastStableOffset(highWatermark);
-        subscription.bounds(highWatermark, stableOffset, log.startOffset());
+        subscription.bounds(highWatermark, stableOffset, log.logStartOffset());
         long bound = subscription.readCommitted() ? stableOffset : highWatermark;
         if (offset >= bound) {
             park(subscription);
@@ -179,7 +179,7 @@ final class ReplicaReads {
         EpochEnd known = log.endOffsetFor(subscription.lastEpoch());
         boolean belowStart = known.epoch() < 0;
         long agreedEnd = belowStart ? log.endOfOlderEpoch(subscription.lastEpoch()) : known.endOffset();
-        if (subscription.offset() <= (agreedEnd < 0 ? log.startOffset() : agreedEnd)) {
+        if (subscription.offset() <= (agreedEnd < 0 ? log.logStartOffset() : agreedEnd)) {
             return false;
         }
         if (agreedEnd < 0) {
@@ -201,7 +201,7 @@ final class ReplicaReads {
     private void endOutOfRange(Subscription subscription, String message) {
         // Offset 0 usually means "from the beginning", wherever that is, and a single missing offset is usually a
         // transaction's marker.
-        if (epochStart != FOLLOWING && subscription.offset() > 0 && subscription.offset() + 1 < log.startOffset()) {
+        if (epochStart != FOLLOWING && subscription.offset() > 0 && subscription.offset() + 1 < log.logStartOffset()) {
             gauges.fetchedBelowStart();
         }
         endAtWrongPosition(
@@ -211,7 +211,7 @@ final class ReplicaReads {
                         message,
                         context.hint(id()),
                         -1,
-                        log.startOffset(),
+                        log.logStartOffset(),
                         highWatermark));
     }
 
@@ -276,7 +276,7 @@ final class ReplicaReads {
                 return;
             }
             gauges.fetched(bytes, nextOffset - subscription.offset());
-            subscription.deliver(batches, nextOffset, highWatermark, log.startOffset());
+            subscription.deliver(batches, nextOffset, highWatermark, log.logStartOffset());
         }
 
         @Override

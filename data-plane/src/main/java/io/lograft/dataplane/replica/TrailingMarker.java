@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 record TrailingMarker(ReplicaLog.TimestampCallback callback) implements ReplicaLog.ReadCallback {
     /** Answers with the marker's offset, or with -1. */
     static void find(ReplicaLog log, long boundOffset, ReplicaLog.TimestampCallback callback) {
-        if (boundOffset <= log.startOffset()) {
+        if (boundOffset <= log.logStartOffset()) {
             callback.onOffset(-1, -1, -1);
             return;
         }

@@ -140,13 +140,13 @@ final class StuckLogs implements LogStore, ReplicaLog {
     }
 
     @Override
-    public long startOffset() {
+    public long logStartOffset() {
         return 0;
     }
 
     @Override
     public long durableStartOffset() {
-        return startOffset();
+        return logStartOffset();
     }
 
     @Override

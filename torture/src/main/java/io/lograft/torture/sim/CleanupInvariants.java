@@ -130,12 +130,13 @@ final class CleanupInvariants {
         if (log.producers().size() > 0) {
             throw violated("CleanupCompletes", log.id(), log.producers().size() + " idle producers have not expired");
         }
-        if (cluster.profile() == Profile.RETENTION && log.startOffset() < log.endOffset()) {
-            throw violated("CleanupCompletes", log.id(), "records from " + log.startOffset() + " on have not expired");
+        if (cluster.profile() == Profile.RETENTION && log.logStartOffset() < log.endOffset()) {
+            throw violated(
+                    "CleanupCompletes", log.id(), "records from " + log.logStartOffset() + " on have not expired");
         }
         if (cluster.profile() == Profile.COMPACTION) {
             scansRunning++;
-            new CompactedScan(log).readFrom(log.startOffset());
+            new CompactedScan(log).readFrom(log.logStartOffset());
         }
     }
 

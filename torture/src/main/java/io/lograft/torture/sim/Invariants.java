@@ -269,7 +269,7 @@ final class Invariants {
         if (before.role == partition.role()
                 && before.epoch == partition.leaderEpoch()
                 && before.highWatermark == highWatermark
-                && before.startOffset == partition.log().startOffset()
+                && before.startOffset == partition.log().logStartOffset()
                 && before.generation == partition.log().generation()) {
             return;
         }
@@ -297,7 +297,7 @@ final class Invariants {
             }
             commit(node, partition, log, highWatermark);
         }
-        before.startOffset = partition.log().startOffset();
+        before.startOffset = partition.log().logStartOffset();
         cleanup.onStartOffset(id, before.startOffset);
         before.checked = compare(node, partition, before.checked, log.batchesBelow(highWatermark));
     }
@@ -331,7 +331,7 @@ final class Invariants {
                     id,
                     "epoch " + partition.leaderEpoch() + " is led by " + other + " and by " + leader);
         }
-        cleanup.onNewLeader(id, partition.leaderEpoch(), partition.log().startOffset());
+        cleanup.onNewLeader(id, partition.leaderEpoch(), partition.log().logStartOffset());
         // Where the node hears late of its election, another was elected since, and may have committed more.
         requireFirst(log.batchesBefore(partition.leaderEpoch()), node, partition, log);
     }
@@ -427,7 +427,7 @@ final class Invariants {
             return from;
         }
         CommittedLog log = log(partition.id());
-        long offset = Math.max(log.get(from).baseOffset(), partition.log().startOffset());
+        long offset = Math.max(log.get(from).baseOffset(), partition.log().logStartOffset());
         Iterator<ByteBuffer> batches = batchesFrom(partition, offset).iterator();
         while (offset < log.get(to - 1).nextOffset()) {
             RecordBatch mine = batches.hasNext() ? RecordBatch.of(batches.next()) : null;

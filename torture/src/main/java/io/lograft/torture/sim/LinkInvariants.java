@@ -94,7 +94,7 @@ final class LinkInvariants {
                         }
                     });
         }
-        ledger.advanceStart(replica.log().startOffset());
+        ledger.advanceStart(replica.log().logStartOffset());
     }
 
     private void onCopied(TopicIdPartition id, RecordBatch batch) {
@@ -170,7 +170,7 @@ final class LinkInvariants {
                                 invariant,
                                 replica.log(),
                                 expected.apply(replica.id().partition()),
-                                replica.log().startOffset());
+                                replica.log().logStartOffset());
                     }
                 }));
         cluster.scheduler().runFor(100);
@@ -197,10 +197,10 @@ final class LinkInvariants {
 
             @Override
             public void onError(ErrorCode code, String message) {
-                if (offset >= log.startOffset()) {
+                if (offset >= log.logStartOffset()) {
                     throw violated(invariant, log.id() + ": " + message);
                 }
-                scan(invariant, log, expected, log.startOffset());
+                scan(invariant, log, expected, log.logStartOffset());
             }
         });
     }

@@ -196,19 +196,20 @@ final class TierInvariants {
 
     private void check(Partition replica, boolean retains) {
         ReplicaLog log = replica.log();
-        if (log.hasEvicted() && log.localStartOffset() > manifest(replica.id()).getEndOffset()) {
+        if (log.hasEvicted()
+                && log.localLogStartOffset() > manifest(replica.id()).getEndOffset()) {
             throw region.invariants()
                     .violated(
                             "EvictsOnlyWhatIsUploaded",
-                            "a replica of " + replica.id() + " begins at " + log.localStartOffset()
+                            "a replica of " + replica.id() + " begins at " + log.localLogStartOffset()
                                     + ", and its manifest ends at "
                                     + manifest(replica.id()).getEndOffset());
         }
-        if (retains && replica.role() == ReplicaState.LEADING && log.startOffset() > 0) {
+        if (retains && replica.role() == ReplicaState.LEADING && log.logStartOffset() > 0) {
             throw region.invariants()
                     .violated(
                             "EvictionDeletesNothing",
-                            "the leader of " + replica.id() + " starts at " + log.startOffset());
+                            "the leader of " + replica.id() + " starts at " + log.logStartOffset());
         }
     }
 }

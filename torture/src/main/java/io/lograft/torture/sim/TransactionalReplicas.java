@@ -66,7 +66,7 @@ final class TransactionalReplicas {
                                             + log.producers().describe(1));
                         }
                         scans++;
-                        scan(log, log.startOffset());
+                        scan(log, log.logStartOffset());
                     }
                 }));
         cluster.scheduler().runFor(100);
@@ -93,10 +93,10 @@ final class TransactionalReplicas {
 
             @Override
             public void onError(ErrorCode code, String message) {
-                if (offset >= log.startOffset()) {
+                if (offset >= log.logStartOffset()) {
                     throw history.violated("ReplicaMatchesLog", log.id() + ": " + message);
                 }
-                scan(log, log.startOffset());
+                scan(log, log.logStartOffset());
             }
         });
     }

@@ -40,7 +40,7 @@ final class UncommittedScan implements ReplicaLog.ReadCallback {
                                 replica.log(),
                                 expected.get(replica.id().partition()));
                         scans.add(scan);
-                        scan.readFrom(replica.log().startOffset());
+                        scan.readFrom(replica.log().logStartOffset());
                     }
                 }));
         region.cluster().scheduler().runFor(100);
@@ -56,7 +56,7 @@ final class UncommittedScan implements ReplicaLog.ReadCallback {
             return;
         }
         done = true;
-        for (LogLedger.Entry entry : seen.between(Math.min(log.startOffset(), seen.end()), seen.end())) {
+        for (LogLedger.Entry entry : seen.between(Math.min(log.logStartOffset(), seen.end()), seen.end())) {
             if (entry.offset() >= seen.stableEnd() || seen.isVisible(entry) != expected.isVisible(entry)) {
                 throw region.invariants().violated(invariant, log.id() + " lacks the right marker for " + entry);
             }
@@ -76,7 +76,7 @@ final class UncommittedScan implements ReplicaLog.ReadCallback {
     }
 
     private void checkEpoch(RecordBatch batch) {
-        boolean evicted = batch.baseOffset() >= log.startOffset() && batch.baseOffset() < log.localStartOffset();
+        boolean evicted = batch.baseOffset() >= log.logStartOffset() && batch.baseOffset() < log.localLogStartOffset();
         if (evicted
                 && epoch >= 0
                 && epoch < batch.leaderEpoch()
@@ -93,7 +93,7 @@ final class UncommittedScan implements ReplicaLog.ReadCallback {
 
     @Override
     public void onError(ErrorCode code, String message) {
-        if (offset >= log.startOffset()) {
+        if (offset >= log.logStartOffset()) {
             throw region.invariants().violated(invariant, log.id() + ": " + message);
         }
         // Retention has overtaken the scan.

@@ -152,7 +152,7 @@ class TieredLinksTest {
         Region copy = mirror();
         copy.await(
                 "Progress",
-                () -> has(copy, log -> log.endOffset() == end(source) && log.localStartOffset() == log.endOffset()));
+                () -> has(copy, log -> log.endOffset() == end(source) && log.localLogStartOffset() == log.endOffset()));
 
         copyStore.setDown(true);
         copy.cluster().nodes().forEach(SimulatedNode::kill);

@@ -368,7 +368,7 @@ class TieredScrubTest {
     }
 
     private List<Long> localStarts() {
-        return ofReplicas(ReplicaLog::localStartOffset);
+        return ofReplicas(ReplicaLog::localLogStartOffset);
     }
 
     private List<Long> ofReplicas(ToLongFunction<ReplicaLog> offset) {

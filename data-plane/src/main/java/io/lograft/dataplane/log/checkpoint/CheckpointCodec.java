@@ -71,7 +71,7 @@ final class CheckpointCodec {
             begin(target, POSITIONS, record);
             target.writeLong(positions.recoveryPoint());
             target.writeLong(positions.highWatermark());
-            target.writeLong(positions.startOffset());
+            target.writeLong(positions.localLogStartOffset());
         } else {
             writeRare(target, record);
         }

@@ -20,7 +20,7 @@ public sealed interface CheckpointRecord {
     record Truncated(TopicIdPartition id, long endOffset) implements CheckpointRecord {}
 
     /** How far the log is durable and committed, and where it starts. */
-    record Positions(TopicIdPartition id, long recoveryPoint, long highWatermark, long startOffset)
+    record Positions(TopicIdPartition id, long recoveryPoint, long highWatermark, long localLogStartOffset)
             implements CheckpointRecord {}
 
     /** Everything is being dropped, to start again at this offset. Completed by {@link ResetDone}. */

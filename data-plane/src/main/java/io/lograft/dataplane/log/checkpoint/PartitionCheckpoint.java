@@ -17,7 +17,7 @@ public final class PartitionCheckpoint {
     private boolean flushAsync;
     private long recoveryPoint;
     private long highWatermark;
-    private long startOffset;
+    private long localLogStartOffset;
     private long resetOffset = NO_RESET;
     private long cleanedTo;
     private long remoteStart = -1;
@@ -39,14 +39,14 @@ public final class PartitionCheckpoint {
         } else if (record instanceof CheckpointRecord.Positions positions) {
             recoveryPoint = positions.recoveryPoint();
             highWatermark = positions.highWatermark();
-            startOffset = positions.startOffset();
-            epochs.trimTo(startOffset);
+            localLogStartOffset = positions.localLogStartOffset();
+            epochs.trimTo(localLogStartOffset);
         } else if (record instanceof CheckpointRecord.ResetBegun reset) {
             resetOffset = reset.offset();
         } else if (record instanceof CheckpointRecord.ResetDone && resetOffset != NO_RESET) {
             epochs.clear();
             recoveryPoint = resetOffset;
-            startOffset = resetOffset;
+            localLogStartOffset = resetOffset;
             highWatermark = resetOffset;
             cleanedTo = resetOffset;
             remoteStart = -1;
@@ -75,7 +75,7 @@ public final class PartitionCheckpoint {
         for (EpochStart epoch : epochs.tail(Integer.MAX_VALUE)) {
             records.add(new CheckpointRecord.EpochBegun(id, epoch.epoch(), epoch.startOffset()));
         }
-        records.add(new CheckpointRecord.Positions(id, recoveryPoint, highWatermark, startOffset));
+        records.add(new CheckpointRecord.Positions(id, recoveryPoint, highWatermark, localLogStartOffset));
         if (remoteStart >= 0) {
             records.add(new CheckpointRecord.RemoteStart(id, remoteStart));
         }
@@ -116,8 +116,8 @@ public final class PartitionCheckpoint {
         return highWatermark;
     }
 
-    public long startOffset() {
-        return startOffset;
+    public long localLogStartOffset() {
+        return localLogStartOffset;
     }
 
     /** Compaction has seen every key below. */

@@ -42,7 +42,7 @@ public final class LogRecovery {
 
     private final List<Segment> sealed = new ArrayList<>();
     private final EpochLog epochs;
-    private long startOffset;
+    private long localLogStartOffset;
     private long endOffset;
     private SegmentIndex lastIndex;
     private int persistedBlocks;
@@ -84,7 +84,7 @@ public final class LogRecovery {
         this.createdMs = nowMs;
         this.activeWrittenMs = nowMs;
         this.epochs = checkpoint.epochs().copy();
-        this.startOffset = checkpoint.startOffset();
+        this.localLogStartOffset = checkpoint.localLogStartOffset();
     }
 
     /** What the checkpoint has to be told, in order. */
@@ -117,9 +117,9 @@ public final class LogRecovery {
         if (bases.isEmpty()) {
             return startOver("its directory " + files.directory() + " holds no segment");
         }
-        if (bases.get(0) > startOffset) {
-            health = lossy("the segment with offset " + startOffset + " is missing from " + files.directory());
-            startOffset = bases.get(0);
+        if (bases.get(0) > localLogStartOffset) {
+            health = lossy("the segment with offset " + localLogStartOffset + " is missing from " + files.directory());
+            localLogStartOffset = bases.get(0);
         }
         recoverSegments(bases);
         return finish(filesChanged ? files.segments() : bases, names);
@@ -203,7 +203,7 @@ public final class LogRecovery {
     private void dropBelowStart(List<Long> bases, List<Long> snapshots) throws IOException {
         boolean dropped = false;
         boolean spare = !bases.isEmpty() && snapshots.stream().allMatch(offset -> offset < bases.get(bases.size() - 1));
-        while (bases.size() > (spare ? 2 : 1) && bases.get(1) <= startOffset) {
+        while (bases.size() > (spare ? 2 : 1) && bases.get(1) <= localLogStartOffset) {
             files.deleteSegment(bases.remove(0));
             dropped = true;
         }
@@ -397,7 +397,7 @@ public final class LogRecovery {
      * the recovery point: also a damaged checkpoint counts up to a moment when it was right.
      */
     private boolean noteEpoch(RecordBatch batch) {
-        if (batch.nextOffset() <= startOffset) {
+        if (batch.nextOffset() <= localLogStartOffset) {
             return true;
         }
         int epoch = batch.leaderEpoch();
@@ -524,7 +524,7 @@ public final class LogRecovery {
             files.sync();
         }
         ProducerTable producers = new ProducerReplay(files, nowMs).rebuild(names, bases, lastIndex, endOffset);
-        startOffset = Math.min(startOffset, endOffset);
+        localLogStartOffset = Math.min(localLogStartOffset, endOffset);
         if (lastIndex.blocks() > 0) {
             activeWrittenMs = writtenMs(activeBase, lastIndex.largestTimestamp());
         }
@@ -536,16 +536,16 @@ public final class LogRecovery {
         if (!reported.equals(checkpoint.health())) {
             changes.add(new CheckpointRecord.HealthNoted(checkpoint.id(), reported));
         }
-        long highWatermark = Math.max(startOffset, Math.min(checkpoint.highWatermark(), endOffset));
+        long highWatermark = Math.max(localLogStartOffset, Math.min(checkpoint.highWatermark(), endOffset));
         boolean moved = endOffset != checkpoint.recoveryPoint()
                 || highWatermark != checkpoint.highWatermark()
-                || startOffset != checkpoint.startOffset();
+                || localLogStartOffset != checkpoint.localLogStartOffset();
         // Records that are copied again may not be compacted, and may be aborted.
         if (checkpoint.cleanedTo() > endOffset) {
             changes.add(new CheckpointRecord.Cleaned(checkpoint.id(), endOffset));
         }
         if (moved) {
-            changes.add(new CheckpointRecord.Positions(checkpoint.id(), endOffset, highWatermark, startOffset));
+            changes.add(new CheckpointRecord.Positions(checkpoint.id(), endOffset, highWatermark, localLogStartOffset));
         }
         return new RecoveredLog(
                 checkpoint.id(),
@@ -554,7 +554,7 @@ public final class LogRecovery {
                 activeBase,
                 lastIndex,
                 persistedBlocks,
-                startOffset,
+                localLogStartOffset,
                 endOffset,
                 highWatermark,
                 epochs,
@@ -572,20 +572,20 @@ public final class LogRecovery {
         health = lossy(why);
         noteHealth();
         files.createDirectory();
-        files.reset(startOffset).file().close();
+        files.reset(localLogStartOffset).file().close();
         epochs.clear();
-        changes.add(new CheckpointRecord.ResetBegun(checkpoint.id(), startOffset));
+        changes.add(new CheckpointRecord.ResetBegun(checkpoint.id(), localLogStartOffset));
         changes.add(new CheckpointRecord.ResetDone(checkpoint.id()));
         if (checkpoint.remoteStart() >= 0) {
             changes.add(new CheckpointRecord.RemoteStart(checkpoint.id(), checkpoint.remoteStart()));
         }
-        return empty(startOffset, worse(health, checkpoint.health()));
+        return empty(localLogStartOffset, worse(health, checkpoint.health()));
     }
 
     private RecoveredLog empty(long offset, LogHealth reported) {
         epochs.clear();
         health = reported;
-        startOffset = offset;
+        localLogStartOffset = offset;
         endOffset = offset;
         lastIndex = new SegmentIndex(offset);
         ProducerTable producers = files.noProducers(offset);

@@ -16,14 +16,14 @@ import java.util.List;
  * @param activeBase base offset of the segment that takes appends
  * @param activeIndex its index, complete
  * @param persistedBlocks how many of the index's blocks are in its file
- * @param startOffset first offset
+ * @param localLogStartOffset first offset
  * @param endOffset next offset; everything below is durable
  * @param highWatermark as last noted, at most the end
  * @param flushAsync whether the checkpoint has it as acknowledged before durable
  * @param cleanedTo compaction has seen every key below
  * @param activeCreatedMs no append to the newest segment was earlier
  * @param activeWrittenMs time of the last append to it; an estimate after a restart
- * @param remoteStart first offset if tiered storage has records before {@code startOffset}, else -1
+ * @param remoteStart first offset if tiered storage has records before {@code localLogStartOffset}, else -1
  */
 public record RecoveredLog(
         TopicIdPartition id,
@@ -32,7 +32,7 @@ public record RecoveredLog(
         long activeBase,
         SegmentIndex activeIndex,
         int persistedBlocks,
-        long startOffset,
+        long localLogStartOffset,
         long endOffset,
         long highWatermark,
         EpochLog epochs,

@@ -182,9 +182,9 @@ final class AbortedIndex {
         }
 
         void scanFrom(long offset) {
-            if (offset == page.firstOffset() && offset < state.startOffset) {
+            if (offset == page.firstOffset() && offset < state.localLogStartOffset) {
                 complete = false;
-                scanFrom(state.startOffset);
+                scanFrom(state.localLogStartOffset);
             } else if (generation != state.generation) {
                 onLoaded(page, Optional.empty());
             } else if (offset <= page.lastMarker()) {

@@ -20,7 +20,7 @@ record CommittedRead(LogState state, AbortedIndex aborted, long offset, ReplicaL
         int layout = state.layout;
         aborted.find(offset, nextOffset, found -> {
             // A page that was rebuilt meanwhile lacks the transactions whose records were removed.
-            if (generation != state.generation || layout != state.layout || offset < state.startOffset) {
+            if (generation != state.generation || layout != state.layout || offset < state.localLogStartOffset) {
                 retry.run();
             } else if (found.isEmpty()) {
                 onError(

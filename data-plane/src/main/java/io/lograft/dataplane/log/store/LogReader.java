@@ -56,7 +56,7 @@ final class LogReader {
     }
 
     void read(long offset, long boundOffset, int maxBytes, ReplicaLog.ReadCallback callback) {
-        if (offset < state.startOffset || offset > state.endOffset) {
+        if (offset < state.localLogStartOffset || offset > state.endOffset) {
             callback.onError(ErrorCode.OFFSET_OUT_OF_RANGE, outOfRange(offset));
             return;
         }
@@ -106,8 +106,8 @@ final class LogReader {
     }
 
     private String outOfRange(long offset) {
-        return "offset " + offset + " is outside of " + state.firstOffset() + ".." + state.endOffset + " of partition "
-                + state.id + "; seek to its start or end";
+        return "offset " + offset + " is outside of " + state.logStartOffset() + ".." + state.endOffset
+                + " of partition " + state.id + "; seek to its start or end";
     }
 
     private void readCold(long offset, long bound, int maxBytes, ReplicaLog.ReadCallback callback) {
@@ -143,7 +143,7 @@ final class LogReader {
                     host.onReleased(open);
                 }
                 boolean changed =
-                        generation != state.generation || layout != state.layout || offset < state.startOffset;
+                        generation != state.generation || layout != state.layout || offset < state.localLogStartOffset;
                 if (changed || host.isCutting()) {
                     host.read(offset, bound, maxBytes, callback);
                 } else {

@@ -2,6 +2,7 @@ package io.lograft.dataplane.log.store;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.LogHealth;
+import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.checkpoint.EpochLog;
 import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.dataplane.log.read.Tail;
@@ -43,7 +44,7 @@ final class LogState {
     volatile LogHealth health = LogHealth.GOOD;
 
     /** The first offset on the disk. */
-    long startOffset;
+    long localLogStartOffset;
 
     /** The first offset if tiered storage has earlier ones, else -1. */
     long remoteStart = -1;
@@ -51,7 +52,7 @@ final class LogState {
     /** See {@link TieredLog#noteUploaded}. */
     long uploadedEnd;
 
-    /** Follows {@link #firstOffset}. */
+    /** Follows {@link #logStartOffset}. */
     long durableStartOffset;
 
     long endOffset;
@@ -87,9 +88,9 @@ final class LogState {
         epochs = recovered.epochs();
         producers = recovered.producers();
         health = recovered.health();
-        startOffset = recovered.startOffset();
+        localLogStartOffset = recovered.localLogStartOffset();
         remoteStart = recovered.remoteStart();
-        durableStartOffset = firstOffset();
+        durableStartOffset = logStartOffset();
         endOffset = recovered.endOffset();
         durableOffset = recovered.endOffset();
         highWatermark = recovered.highWatermark();
@@ -105,17 +106,17 @@ final class LogState {
         sealed = new ArrayList<>(remainder.sealed());
         producers = remainder.producers();
         endOffset = remainder.endOffset();
-        startOffset = Math.min(startOffset, endOffset);
+        localLogStartOffset = Math.min(localLogStartOffset, endOffset);
         highWatermark = Math.min(highWatermark, endOffset);
         if (remainder.reset()) {
-            startOffset = endOffset;
+            localLogStartOffset = endOffset;
             remoteStart = remainder.remoteStart();
             uploadedEnd = 0;
             highWatermark = endOffset;
             epochs.clear();
             tail.clear();
         }
-        durableStartOffset = remainder.reset() ? firstOffset() : Math.min(durableStartOffset, firstOffset());
+        durableStartOffset = remainder.reset() ? logStartOffset() : Math.min(durableStartOffset, logStartOffset());
         epochs.truncateTo(endOffset);
         lastEpoch = epochs.epochBefore(endOffset);
         durableOffset = endOffset;
@@ -125,7 +126,7 @@ final class LogState {
 
     /** Raises the log's start; returns the segments that hold nothing any more, which are no longer part of the log. */
     List<Segment> beginAt(long offset) {
-        startOffset = offset;
+        localLogStartOffset = offset;
         epochs.trimTo(offset);
         tail.dropBelow(offset);
         List<Segment> dropped = new ArrayList<>();
@@ -136,7 +137,7 @@ final class LogState {
     }
 
     boolean hasSegmentBelowStart() {
-        return !sealed.isEmpty() && sealed.get(0).endOffset() <= startOffset;
+        return !sealed.isEmpty() && sealed.get(0).endOffset() <= localLogStartOffset;
     }
 
     RecoveredLog unload(String directory, boolean flushAsync) {
@@ -147,7 +148,7 @@ final class LogState {
                 idleBase,
                 idleIndex,
                 idlePersistedBlocks,
-                startOffset,
+                localLogStartOffset,
                 endOffset,
                 highWatermark,
                 epochs,
@@ -160,17 +161,21 @@ final class LogState {
                 remoteStart);
     }
 
-    /** The log start offset. */
-    long firstOffset() {
-        return remoteStart < 0 ? startOffset : Math.min(remoteStart, startOffset);
+    CheckpointRecord positions() {
+        return new CheckpointRecord.Positions(id, durableOffset, highWatermark, localLogStartOffset);
+    }
+
+    /** The first offset that can be read. */
+    long logStartOffset() {
+        return remoteStart < 0 ? localLogStartOffset : Math.min(remoteStart, localLogStartOffset);
     }
 
     boolean hasEvicted() {
-        return firstOffset() < startOffset;
+        return logStartOffset() < localLogStartOffset;
     }
 
     boolean isEvicted(long offset) {
-        return offset < startOffset && offset >= firstOffset();
+        return offset < localLogStartOffset && offset >= logStartOffset();
     }
 
     long lastStableOffset(long bound) {

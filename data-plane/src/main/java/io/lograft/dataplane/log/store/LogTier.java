@@ -21,19 +21,34 @@ import org.jspecify.annotations.Nullable;
 final class LogTier implements TieredLog {
     private final LogState state;
     private final AbortedIndex aborted;
+    private final LogStart start;
     private final PartitionLog log;
     private final ReplicaLog.Listener listener;
     private @Nullable RemoteLog remote;
 
-    LogTier(LogState state, AbortedIndex aborted, PartitionLog log, ReplicaLog.Listener listener) {
+    LogTier(LogState state, AbortedIndex aborted, LogStart start, PartitionLog log, ReplicaLog.Listener listener) {
         this.state = state;
         this.aborted = aborted;
+        this.start = start;
         this.log = log;
         this.listener = listener;
     }
 
-    RemoteLog remote() {
+    private RemoteLog remote() {
         return Objects.requireNonNull(remote);
+    }
+
+    /** Starts the read if its offset is evicted, and returns whether it has. */
+    boolean serves(long offset, long boundOffset, int maxBytes, boolean committed, ReplicaLog.ReadCallback callback) {
+        boolean evicted = state.isEvicted(offset) && (committed || !callback.isLocalOnly());
+        if (evicted) {
+            remote().read(offset, boundOffset, maxBytes, committed, callback);
+        }
+        return evicted;
+    }
+
+    long uploadedEndOffset() {
+        return state.hasEvicted() ? Math.max(state.localLogStartOffset, state.uploadedEnd) : state.uploadedEnd;
     }
 
     /** Answers if an evicted record has the timestamp or a later one; otherwise the disk is to be searched. */
@@ -42,13 +57,13 @@ final class LogTier implements TieredLog {
             searchDisk.run();
             return;
         }
-        long localStart = state.startOffset;
+        long localStart = state.localLogStartOffset;
         remote().offsetForTimestamp(timestampMs, Math.min(boundOffset, localStart), new ReplicaLog.TimestampCallback() {
             @Override
             public void onOffset(long offset, long foundMs, int leaderEpoch) {
-                if (offset >= state.firstOffset()) {
+                if (offset >= state.logStartOffset()) {
                     callback.onOffset(offset, foundMs, leaderEpoch);
-                } else if (offset < 0 && localStart == state.startOffset) {
+                } else if (offset < 0 && localStart == state.localLogStartOffset) {
                     searchDisk.run();
                 } else {
                     searchEvicted(timestampMs, boundOffset, callback, searchDisk);
@@ -77,16 +92,16 @@ final class LogTier implements TieredLog {
 
     @Override
     public void lowerStartOffset(long offset) {
-        log.lowerStartOffset(offset);
+        start.lower(offset);
     }
 
     @Override
     public long endOfEvictedEpoch(int epoch) {
         if (state.hasEvicted()) {
-            return Math.max(state.firstOffset(), Math.min(state.startOffset, remote().endOfEpoch(epoch)));
+            return Math.max(state.logStartOffset(), Math.min(state.localLogStartOffset, remote().endOfEpoch(epoch)));
         }
         long loadedEnd = remote == null ? 0 : remote.endOfLoadedEpoch(epoch);
-        return loadedEnd < 0 ? loadedEnd : Math.max(state.startOffset, loadedEnd);
+        return loadedEnd < 0 ? loadedEnd : Math.max(state.localLogStartOffset, loadedEnd);
     }
 
     @Override
@@ -100,8 +115,9 @@ final class LogTier implements TieredLog {
         aborted.find(
                 startOffset,
                 endOffset,
-                found -> then.accept(found.filter(range -> layout == state.layout && startOffset >= state.startOffset)
-                        .map(range -> range::contains)));
+                found -> then.accept(
+                        found.filter(range -> layout == state.layout && startOffset >= state.localLogStartOffset)
+                                .map(range -> range::contains)));
     }
 
     @Override
@@ -117,8 +133,9 @@ final class LogTier implements TieredLog {
 
     @Override
     public EvictedPrefix prefixBelow(long offset) {
-        return state.firstOffset() < offset
-                ? new EvictedPrefix(state.firstOffset(), ProducerSnapshot.encode(state.producers.below(offset), offset))
+        return state.logStartOffset() < offset
+                ? new EvictedPrefix(
+                        state.logStartOffset(), ProducerSnapshot.encode(state.producers.below(offset), offset))
                 : new EvictedPrefix(offset);
     }
 

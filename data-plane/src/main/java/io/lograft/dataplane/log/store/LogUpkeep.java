@@ -56,10 +56,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
 
         LogConfig config();
 
-        void advanceStartOffset(long offset);
-
-        /** Deletes the segments below the offset, and keeps the log start offset. */
-        void evictBelow(long offset);
+        LogStart start();
 
         void onCorrupt(String detail);
     }
@@ -95,7 +92,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         aborted.trim();
         if (host.config().tiering().mode() == Tiering.Mode.DELETE && state.uploadedEnd == 0) {
             // The leader is deleting the store's records, and may have evicted fewer than this replica.
-            host.advanceStartOffset(state.startOffset);
+            host.start().advance(state.localLogStartOffset);
         }
         freeDeletedSegments(nowMs);
         if (host.config().delete()) {
@@ -115,7 +112,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
      * next round to delete.
      */
     private void retain(long nowMs) {
-        host.advanceStartOffset(Retention.startOf(state, host.config(), nowMs));
+        host.start().advance(Retention.startOf(state, host.config(), nowMs));
         if (Retention.isNewestExpired(state, host.config().retentionMs(), nowMs)) {
             rollNewest(nowMs);
         }
@@ -123,7 +120,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
 
     private void evict(Tiering tiering, long nowMs) {
         if (tiering.isEnabled()) {
-            host.evictBelow(Retention.localStartOf(state, tiering, nowMs));
+            host.start().evictBelow(Retention.localStartOf(state, tiering, nowMs));
             if (state.uploadedEnd >= state.endOffset
                     && Retention.isNewestExpired(state, tiering.localRetentionMs(), nowMs)) {
                 rollNewest(nowMs);
@@ -133,8 +130,8 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
 
     /** A newest segment whose records were all deleted is sealed, for a later round to delete. */
     private void freeDeletedSegments(long nowMs) {
-        host.advanceStartOffset(state.firstOffset());
-        if (state.startOffset == state.endOffset && state.endOffset > state.newestBase()) {
+        host.start().advance(state.logStartOffset());
+        if (state.localLogStartOffset == state.endOffset && state.endOffset > state.newestBase()) {
             rollNewest(nowMs);
         }
     }
@@ -231,7 +228,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
                                 host.config(),
                                 generation,
                                 segments,
-                                state.startOffset,
+                                state.localLogStartOffset,
                                 cleanedTo,
                                 nowMs,
                                 state.producers.neededHeaders(),

@@ -17,7 +17,6 @@ import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.ActiveSegment;
-import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,7 +35,13 @@ import org.apache.logging.log4j.Logger;
  * cuts or deletes files is a job of the disk's I/O loop ({@link LogJobs}), whose result comes back as a task of this loop.
  */
 final class PartitionLog
-        implements ReplicaLog, FileDurability.Owner, LogReader.Host, LogJobs.Owner, LogUpkeep.Host, LogAppender.Host {
+        implements ReplicaLog,
+                FileDurability.Owner,
+                LogReader.Host,
+                LogJobs.Owner,
+                LogUpkeep.Host,
+                LogAppender.Host,
+                LogStart.Host {
     private static final Logger LOG = LogManager.getLogger(PartitionLog.class);
 
     private final LogState state;
@@ -51,6 +56,7 @@ final class PartitionLog
     private final LogAppender appender;
     private final FlushMode flush;
     private final AbortedIndex aborted;
+    private final LogStart start;
     private final LogTier tier;
     private final ClosedHandler closed;
     private final ArrayDeque<Runnable> whenSettled = new ArrayDeque<>(0);
@@ -108,10 +114,11 @@ final class PartitionLog
         this.durability = new FileDurability(loops, state.files, this);
         this.aborted = new AbortedIndex(state, loops, jobs, this);
         this.roller = new SegmentRoller(state, jobs, aborted);
+        this.start = new LogStart(state, loops, jobs, roller, this, listener);
         this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, aborted, this);
         this.appender = new LogAppender(state, loops, roller, this);
         this.flush = new FlushMode(state, jobs, config.flushAsync());
-        this.tier = new LogTier(state, aborted, this, listener);
+        this.tier = new LogTier(state, aborted, start, this, listener);
         this.phase = Phase.IDLE;
         jobs.answerTo(this);
     }
@@ -131,6 +138,11 @@ final class PartitionLog
 
     LogUpkeep upkeep() {
         return upkeep;
+    }
+
+    @Override
+    public LogStart start() {
+        return start;
     }
 
     @Override
@@ -154,18 +166,18 @@ final class PartitionLog
     }
 
     @Override
-    public long startOffset() {
-        return state.firstOffset();
+    public long logStartOffset() {
+        return state.logStartOffset();
     }
 
     @Override
-    public long localStartOffset() {
-        return state.startOffset;
+    public long localLogStartOffset() {
+        return state.localLogStartOffset;
     }
 
     @Override
     public long uploadedEndOffset() {
-        return state.hasEvicted() ? Math.max(state.startOffset, state.uploadedEnd) : state.uploadedEnd;
+        return tier.uploadedEndOffset();
     }
 
     @Override
@@ -422,15 +434,11 @@ final class PartitionLog
         if (!registered || (phase != Phase.OPEN && phase != Phase.IDLE)) {
             return;
         }
-        target.add(positions());
+        target.add(state.positions());
         roller.saveIfDue(unsavedBytesMax);
         if (state.durableOffset < state.endOffset) {
             durability.request(state.generation, state.endOffset);
         }
-    }
-
-    private CheckpointRecord positions() {
-        return new CheckpointRecord.Positions(state.id, state.durableOffset, state.highWatermark, state.startOffset);
     }
 
     // ---------------------------------------------------------------------------------------------- epochs
@@ -501,10 +509,10 @@ final class PartitionLog
             long written = state.active.tryDrain() ? state.endOffset : state.active.discardDeferred();
             phase = Phase.CUTTING;
             loops.flushRecords();
-            if (written < state.startOffset) {
-                jobs.reset(state.startOffset, new EvictedPrefix(state.firstOffset()), done);
+            if (written < state.localLogStartOffset) {
+                jobs.reset(state.localLogStartOffset, new EvictedPrefix(state.logStartOffset()), done);
             } else {
-                jobs.truncate(Math.max(Math.min(endOffset, written), state.startOffset), extent(), done);
+                jobs.truncate(Math.max(Math.min(endOffset, written), state.localLogStartOffset), extent(), done);
             }
         });
     }
@@ -601,7 +609,8 @@ final class PartitionLog
         prepare();
     }
 
-    private boolean isUnsettled() {
+    @Override
+    public boolean isUnsettled() {
         return phase == Phase.PREPARING || phase == Phase.CUTTING || phase == Phase.CUTTING_BACK;
     }
 
@@ -661,17 +670,14 @@ final class PartitionLog
 
     @Override
     public void read(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
-        if (state.isEvicted(offset) && !callback.isLocalOnly()) {
-            tier.remote().read(offset, boundOffset, maxBytes, false, callback);
-        } else if (isReadable(callback::onError)) {
+        if (!tier.serves(offset, boundOffset, maxBytes, false, callback) && isReadable(callback::onError)) {
             reader.read(offset, boundOffset, maxBytes, callback);
         }
     }
 
     @Override
     public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
-        if (state.isEvicted(offset)) {
-            tier.remote().read(offset, boundOffset, maxBytes, true, callback);
+        if (tier.serves(offset, boundOffset, maxBytes, true, callback)) {
             return;
         }
         read(
@@ -688,7 +694,7 @@ final class PartitionLog
 
     @Override
     public long lastStableOffset(long highWatermark) {
-        return Math.min(highWatermark, Math.max(state.startOffset, state.lastStableOffset(highWatermark)));
+        return Math.min(highWatermark, Math.max(state.localLogStartOffset, state.lastStableOffset(highWatermark)));
     }
 
     /** Whether something can be read now; if not, says why. */
@@ -728,60 +734,22 @@ final class PartitionLog
 
     @Override
     public void advanceStartOffset(long offset) {
-        long target = Math.max(state.firstOffset(), Math.min(offset, state.endOffset));
-        if (hasEnded() || (target == state.firstOffset() && !state.hasSegmentBelowStart())) {
-            return;
-        }
-        if (isUnsettled()) {
-            whenSettled.add(() -> advanceStartOffset(offset));
-            return;
-        }
-        moveStarts(target, Math.max(target, state.startOffset));
-        listener.onStartOffset();
+        start.advance(offset);
     }
 
     @Override
-    public void evictBelow(long offset) {
-        if (offset > state.startOffset && (isOpen() || isIdle())) {
-            moveStarts(state.firstOffset(), offset);
-        }
+    public void afterSettling(Runnable task) {
+        whenSettled.add(task);
     }
 
-    void lowerStartOffset(long offset) {
-        if (isUnsettled()) {
-            whenSettled.add(() -> lowerStartOffset(offset));
-        } else if (offset < state.firstOffset() && !hasEnded()) {
-            state.durableStartOffset = Math.min(state.durableStartOffset, offset);
-            moveStarts(offset, state.startOffset);
-            listener.onDurableStart();
-        }
+    @Override
+    public boolean isClosing() {
+        return phase == Phase.CLOSING;
     }
 
-    private boolean hasEnded() {
-        return phase == Phase.FAILED || phase == Phase.CLOSED || phase == Phase.CLOSING;
-    }
-
-    private void moveStarts(long start, long localStart) {
-        long remoteStart = start < localStart ? start : -1;
-        if (remoteStart != state.remoteStart) {
-            state.remoteStart = remoteStart;
-            loops.note(new CheckpointRecord.RemoteStart(state.id, remoteStart));
-        }
-        List<Segment> dropped = state.beginAt(localStart);
-        loops.note(positions());
-        if (!dropped.isEmpty()) {
-            loops.flushRecords();
-            jobs.deleteSegments(dropped, roller.snapshot());
-        }
-        loops.whenDurable(() -> onStartDurable(start));
-    }
-
-    private void onStartDurable(long offset) {
-        long durable = Math.min(offset, state.firstOffset());
-        if (durable > state.durableStartOffset && phase != Phase.FAILED && phase != Phase.CLOSED) {
-            state.durableStartOffset = durable;
-            listener.onDurableStart();
-        }
+    @Override
+    public boolean hasEnded() {
+        return phase == Phase.FAILED || phase == Phase.CLOSED;
     }
 
     @Override
@@ -847,7 +815,7 @@ final class PartitionLog
             return;
         }
         if (registered) {
-            loops.note(positions());
+            loops.note(state.positions());
             loops.handOverRecords();
         }
         phase = Phase.CLOSED;

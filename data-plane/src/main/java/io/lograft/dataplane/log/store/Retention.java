@@ -15,7 +15,7 @@ final class Retention {
     static long startOf(LogState state, LogConfig config, long nowMs) {
         long retentionMs = state.hasEvicted() ? -1 : config.retentionMs();
         return Math.max(
-                state.firstOffset(), expiredEnd(state, retentionMs, config.retentionBytes(), Long.MAX_VALUE, nowMs));
+                state.logStartOffset(), expiredEnd(state, retentionMs, config.retentionBytes(), Long.MAX_VALUE, nowMs));
     }
 
     /** Below which offset the segments may be evicted now; 0 if none may. */

@@ -227,7 +227,7 @@ public final class StoredFiles {
                 known.flushAsync(),
                 known.recoveryPoint(),
                 known.highWatermark(),
-                known.startOffset(),
+                known.localLogStartOffset(),
                 known.resetPending(),
                 known.cleanedTo(),
                 known.epochs().tail(Integer.MAX_VALUE).stream()

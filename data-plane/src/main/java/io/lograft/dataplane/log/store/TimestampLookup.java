@@ -31,7 +31,7 @@ final class TimestampLookup {
         List<Candidate> candidates = new ArrayList<>();
         List<ActiveSegment> used = new ArrayList<>();
         for (Segment segment : state.sealed) {
-            if (segment.largestTimestampMs() >= timestampMs && segment.endOffset() > state.startOffset) {
+            if (segment.largestTimestampMs() >= timestampMs && segment.endOffset() > state.localLogStartOffset) {
                 ActiveSegment open = state.retiring(segment.baseOffset());
                 Open place = open == null ? null : place(open.file(), segment.baseOffset(), open.index(), timestampMs);
                 if (open == null || place != null) {
@@ -46,10 +46,10 @@ final class TimestampLookup {
             use(state.active, used);
         }
         TimestampSearch search = new TimestampSearch(
-                state.files, timestampMs, state.startOffset, Math.min(boundOffset, state.endOffset));
+                state.files, timestampMs, state.localLogStartOffset, Math.min(boundOffset, state.endOffset));
         int generation = state.generation;
         int layout = state.layout;
-        long startOffset = state.startOffset;
+        long startOffset = state.localLogStartOffset;
         loops.context().readers().execute(() -> {
             Answer answer = search(search, candidates);
             loops.loop().execute(() -> {
@@ -57,8 +57,9 @@ final class TimestampLookup {
                     segment.release();
                     host.onReleased(segment);
                 });
-                boolean changed =
-                        generation != state.generation || layout != state.layout || startOffset != state.startOffset;
+                boolean changed = generation != state.generation
+                        || layout != state.layout
+                        || startOffset != state.localLogStartOffset;
                 if (changed || host.isCutting()) {
                     host.offsetForTimestamp(timestampMs, boundOffset, callback);
                 } else {

@@ -155,7 +155,7 @@ class BitFlipTest {
         }
 
         long start() {
-            return log.log.startOffset();
+            return log.log.logStartOffset();
         }
 
         /** Whether somebody noticed something; fails if a wrong byte was served. */

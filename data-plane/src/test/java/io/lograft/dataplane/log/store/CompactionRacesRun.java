@@ -194,8 +194,8 @@ final class CompactionRacesRun {
         Replica leading = replicas.get(leader);
         Replica follower = replicas.get(who);
         if (who != leader) {
-            if (follower.end() < leading.log.log.startOffset()) {
-                follower.log.reset(leading.log.log.startOffset());
+            if (follower.end() < leading.log.log.logStartOffset()) {
+                follower.log.reset(leading.log.log.logStartOffset());
             }
             while (follower.end() < leading.end()) {
                 LogFixture.Read read = leading.log.read(follower.end(), leading.end(), 1 + random.nextInt(20_000));
@@ -272,7 +272,7 @@ final class CompactionRacesRun {
     /** The replica as a map, over what it has of the committed part. */
     private void check(Replica replica) {
         Map<String, String> found = new HashMap<>();
-        long next = Math.max(start, replica.log.log.startOffset());
+        long next = Math.max(start, replica.log.log.logStartOffset());
         while (next < highWatermark) {
             LogFixture.Read read = replica.log.read(next, replica.end(), 1 + random.nextInt(60_000));
             assertEquals(ErrorCode.NONE, read.error, () -> what() + read.message);

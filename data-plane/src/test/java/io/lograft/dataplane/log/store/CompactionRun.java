@@ -245,7 +245,7 @@ final class CompactionRun {
 
     private void open() {
         log = fixture.open(LogFixture.ID, config).writable();
-        assertEquals(start, log.log.startOffset(), this::what);
+        assertEquals(start, log.log.logStartOffset(), this::what);
     }
 
     /** What is left, read in pieces of a random size. */

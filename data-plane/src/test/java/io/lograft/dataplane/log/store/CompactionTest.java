@@ -185,7 +185,7 @@ final class CompactionTest {
 
     private static List<RecordBatch> batches(LogFixture.OpenLog log) {
         List<RecordBatch> batches = new ArrayList<>();
-        long next = log.log.startOffset();
+        long next = log.log.logStartOffset();
         while (next < log.log.endOffset()) {
             LogFixture.Read read = log.read(next, log.log.endOffset(), 1 << 20);
             for (ByteBuffer run : read.batches) {

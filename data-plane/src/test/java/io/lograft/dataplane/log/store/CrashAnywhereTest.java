@@ -232,7 +232,7 @@ final class CrashAnywhereTest {
     /** What is there is what was written, in its order, and nothing is missing that had to stay. */
     private static void check(Work work, OpenLog log, String what) {
         List<String> found = log.values(10_000);
-        long start = log.log.startOffset();
+        long start = log.log.logStartOffset();
         List<String> written = IntStream.range(0, RECORDS)
                 .mapToObj(CrashAnywhereTest::value)
                 .filter(found::contains)

@@ -233,7 +233,7 @@ final class CrashRun {
     }
 
     private void check() {
-        assertEquals(start, log.log.startOffset(), this::what);
+        assertEquals(start, log.log.logStartOffset(), this::what);
         assertEquals(end(), log.log.endOffset(), this::what);
         List<String> expected =
                 model.stream().flatMap(batch -> batch.values.stream()).toList();

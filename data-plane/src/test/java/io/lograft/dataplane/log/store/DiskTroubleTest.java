@@ -350,7 +350,7 @@ class DiskTroubleTest {
             fixture.powerCutAndStart();
             OpenLog again = fixture.open(LogFixture.ID, config);
             assertEquals(LogStore.Health.GOOD, again.log.health().state(), "seed " + seed);
-            assertEquals(90, again.log.startOffset(), "seed " + seed);
+            assertEquals(90, again.log.logStartOffset(), "seed " + seed);
             assertEquals(101, again.log.endOffset(), "seed " + seed);
         }
     }
@@ -387,6 +387,6 @@ class DiskTroubleTest {
         assertTrue(fixture.disk.usedBytes() < 300_000, fixture.disk.usedBytes() + " bytes");
         fixture.powerCutAndStart();
         assertEquals(LogStore.Health.GOOD, fixture.store.health(LogFixture.ID));
-        assertEquals(1, fixture.open().log.startOffset());
+        assertEquals(1, fixture.open().log.logStartOffset());
     }
 }

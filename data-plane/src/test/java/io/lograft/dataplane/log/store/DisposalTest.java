@@ -66,7 +66,7 @@ final class DisposalTest {
         assertEquals(1, apart(fixture).size());
         fixture.scheduler.runFor(1_000);
         assertEquals(List.of(), apart(fixture));
-        assertEquals(5, fixture.open(LogFixture.ID, LARGE).log.startOffset());
+        assertEquals(5, fixture.open(LogFixture.ID, LARGE).log.logStartOffset());
     }
 
     /** It has no room for the directory that the segment would go to. */

@@ -53,7 +53,7 @@ class EvictedStateTest {
         send(5, 1);
         evictAll();
         deleteSealed();
-        assertTrue(log.log.startOffset() > 1);
+        assertTrue(log.log.logStartOffset() > 1);
         fixture.scheduler.runFor(1_200_000);
         fixture.evictedFiles = false;
         fixture.powerCutAndStart();

@@ -65,7 +65,7 @@ class GoldenFilesTest {
         LogFixture fixture = image.started(1);
         OpenLog log = fixture.open(LogFixture.ID, StoredLog.SMALL);
         assertEquals(LogHealth.GOOD, log.log.health());
-        assertEquals(4, log.log.startOffset());
+        assertEquals(4, log.log.logStartOffset());
         assertEquals(StoredLog.VALUES - 1, log.log.highWatermark());
         checkContents(log, 4);
         assertEquals(

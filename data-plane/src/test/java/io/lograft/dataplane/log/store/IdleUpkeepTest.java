@@ -36,13 +36,13 @@ class IdleUpkeepTest {
                 Stream.generate(() -> Batches.at(timestampMs, "v")).limit(20).toList());
         assertTrue(log.log.size().segments() > 1);
         fixture.scheduler.runFor(HOUR_MS * 9 / 10);
-        assertEquals(0, log.log.startOffset());
+        assertEquals(0, log.log.logStartOffset());
         if (restart) {
             fixture.killAndStart();
             log = fixture.open(LogFixture.ID, config);
         }
         fixture.scheduler.runFor(HOUR_MS / 5);
-        assertEquals(20, log.log.startOffset());
+        assertEquals(20, log.log.logStartOffset());
     }
 
     @ParameterizedTest

@@ -294,7 +294,7 @@ final class LogFixture {
         /** Every value from the log's start to its end, by reads of this size. */
         List<String> values(int maxBytes) {
             List<String> values = new ArrayList<>();
-            long offset = log.startOffset();
+            long offset = log.logStartOffset();
             while (offset < log.endOffset()) {
                 Read read = read(offset, log.endOffset(), maxBytes);
                 assertEquals(ErrorCode.NONE, read.error, read.message);

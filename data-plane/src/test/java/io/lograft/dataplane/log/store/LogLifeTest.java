@@ -242,16 +242,16 @@ class LogLifeTest {
             }
             log.synced();
             fixture.scheduler.runFor(2 * LoopLogs.RETENTION_MS);
-            assertEquals(0, log.log.startOffset(), "nothing above the high watermark is deleted");
+            assertEquals(0, log.log.logStartOffset(), "nothing above the high watermark is deleted");
             log.on(() -> log.log.noteHighWatermark(20));
             fixture.scheduler.runFor(2 * LoopLogs.RETENTION_MS);
-            long start = log.log.startOffset();
+            long start = log.log.logStartOffset();
             assertEquals(byTime ? 10 : 12, start);
             assertEquals(20 - start, log.values().size());
             assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, log.read(start - 1, 20, 1000).error);
             fixture.killAndStart();
             OpenLog again = fixture.open(LogFixture.ID, config);
-            assertEquals(start, again.log.startOffset());
+            assertEquals(start, again.log.logStartOffset());
             assertEquals(LogStore.Health.GOOD, again.log.health().state());
             assertEquals(20 - start, again.values().size());
         }
@@ -265,12 +265,12 @@ class LogLifeTest {
         log.appended(0, Batches.at(fixture.node.clock().wallMs(), "a", "b"));
         log.on(() -> log.log.noteHighWatermark(2));
         fixture.scheduler.runFor(5 * 60_000);
-        assertEquals(2, log.log.startOffset());
+        assertEquals(2, log.log.logStartOffset());
         assertEquals(2, log.log.endOffset());
         assertEquals(0, log.log.lastEpoch(), "followers still need it");
         fixture.powerCutAndStart();
         OpenLog again = fixture.open(LogFixture.ID, config).writable();
-        assertEquals(2, again.log.startOffset());
+        assertEquals(2, again.log.logStartOffset());
         assertEquals(LogStore.Health.GOOD, again.log.health().state());
         assertEquals(0, again.log.lastEpoch());
         assertEquals(2, again.appended(1, Batches.of("c")));
@@ -287,13 +287,13 @@ class LogLifeTest {
         log.on(() -> log.log.noteHighWatermark(3));
         fixture.node.clock().skewWall(2 * DAY_MS);
         fixture.scheduler.runFor(10 * LoopLogs.RETENTION_MS);
-        assertEquals(0, log.log.startOffset());
+        assertEquals(0, log.log.logStartOffset());
         fixture.node.clock().skewWall(0);
         fixture.scheduler.runFor(10 * LoopLogs.RETENTION_MS);
-        assertEquals(0, log.log.startOffset());
+        assertEquals(0, log.log.logStartOffset());
         assertEquals(AppendResult.duplicateOf(2, 3), log.append(0, Batches.from(5, 0, 0, "c")));
         fixture.scheduler.runFor(DAY_MS);
-        assertEquals(3, log.log.startOffset(), "in their own time");
+        assertEquals(3, log.log.logStartOffset(), "in their own time");
     }
 
     @Test

@@ -124,7 +124,7 @@ final class RealStore implements AutoCloseable, ReplicaLog.Listener {
 
     /** Every value from the log's start to its end. */
     List<String> values() {
-        return valuesFrom(ask(log::startOffset));
+        return valuesFrom(ask(log::logStartOffset));
     }
 
     List<String> valuesFrom(long first) {

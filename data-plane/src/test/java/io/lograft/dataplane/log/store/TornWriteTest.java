@@ -206,7 +206,7 @@ class TornWriteTest {
         OpenLog log = fixture.open(id, StoredLog.SMALL);
         assertEquals(StoredLog.VALUES, log.log.endOffset(), what);
         List<String> values = log.values();
-        int start = (int) log.log.startOffset();
+        int start = (int) log.log.logStartOffset();
         for (int i = 0; i < values.size(); i++) {
             assertEquals(StoredLog.value(start + i), values.get(i), what);
         }

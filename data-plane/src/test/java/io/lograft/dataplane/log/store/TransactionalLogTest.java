@@ -171,12 +171,12 @@ final class TransactionalLogTest {
         write(1, "a=1");
         roll();
         upkeep();
-        assertEquals(0, log.log.startOffset());
+        assertEquals(0, log.log.logStartOffset());
         assertEquals(0, log.log.producers().stateOf(1).getTransactionStartOffset());
         end(1, false);
         roll();
         upkeep();
-        assertTrue(log.log.startOffset() > 0);
+        assertTrue(log.log.logStartOffset() > 0);
         assertEquals(0, fixture.producers.usedBytes());
         assertFalse(fixture.files().toString().contains(".aborted"));
     }
@@ -225,7 +225,7 @@ final class TransactionalLogTest {
     private List<RecordBatch> batches(LogFixture.OpenLog from) {
         List<RecordBatch> batches = new ArrayList<>();
         long stable = from.log.lastStableOffset(from.log.endOffset());
-        for (long next = from.log.startOffset(); next < stable; ) {
+        for (long next = from.log.logStartOffset(); next < stable; ) {
             long offset = next;
             LogFixture.Read read = new LogFixture.Read();
             from.on(() -> from.log.readCommitted(offset, stable, 1 << 20, read));

@@ -29,7 +29,7 @@ record AdoptedReplica(ReplicaExtension.Replica replica) implements ReplicaExtens
                 log.endOffset(),
                 mirroring.commonEnd());
         replica.onTruncationBegins();
-        if (log.localStartOffset() > mirroring.commonEnd()) {
+        if (log.localLogStartOffset() > mirroring.commonEnd()) {
             log.resetTo(mirroring.commonEnd(), replica::onTruncated);
         } else {
             log.truncateTo(mirroring.commonEnd(), replica::onTruncated);

@@ -17,7 +17,7 @@ final class Manifests {
     /** Whether the log has the manifest's last batch, or has deleted or evicted it. Logs that share a batch's epoch are equal up to it. */
     static boolean isPrefixOf(Manifest manifest, ReplicaLog log) {
         long end = manifest.getEndOffset();
-        if (end <= log.localStartOffset() || manifest.getExtentsCount() == 0) {
+        if (end <= log.localLogStartOffset() || manifest.getExtentsCount() == 0) {
             return end <= log.endOffset();
         }
         EpochEnd own = log.endOffsetFor(manifest.getLastEpoch());

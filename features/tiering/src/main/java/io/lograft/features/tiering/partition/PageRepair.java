@@ -43,7 +43,7 @@ final class PageRepair {
 
     /** Whether the log has all of the page's records that are not deleted. */
     static boolean isPossible(Extent page, ReplicaLog log) {
-        return Math.max(page.getStartOffset(), log.startOffset()) >= log.localStartOffset();
+        return Math.max(page.getStartOffset(), log.logStartOffset()) >= log.localLogStartOffset();
     }
 
     /** Returns the manifest's new extents, once all of their objects are stored. */

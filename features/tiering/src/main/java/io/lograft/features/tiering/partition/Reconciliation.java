@@ -116,10 +116,10 @@ final class Reconciliation {
         boolean backup = manifest.getCompacted() && manifest.getExtentsCount() > 0;
         // Records that were deleted stay so, unless the replica may have lost its own log start offset.
         boolean lossy = log.health().state() == LogStore.Health.LOSSY;
-        long start =
-                Math.min(manifest.getEndOffset(), Math.max(manifest.getStartOffset(), lossy ? 0 : log.startOffset()));
+        long start = Math.min(
+                manifest.getEndOffset(), Math.max(manifest.getStartOffset(), lossy ? 0 : log.logStartOffset()));
         if (Manifests.isPrefixOf(manifest, log)) {
-            if (!backup && manifest.getExtentsCount() > 0 && log.localStartOffset() <= manifest.getEndOffset()) {
+            if (!backup && manifest.getExtentsCount() > 0 && log.localLogStartOffset() <= manifest.getEndOffset()) {
                 tiered.lowerStartOffset(start);
             }
             return endTransactions(manifest);

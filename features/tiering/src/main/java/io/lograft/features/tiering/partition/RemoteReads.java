@@ -56,7 +56,7 @@ final class RemoteReads implements RemoteLog {
         if (found.getRevision() > manifest.getRevision()) {
             manifest = found;
         }
-        log.advanceStartOffset(Math.min(found.getStartOffset(), log.localStartOffset()));
+        log.advanceStartOffset(Math.min(found.getStartOffset(), log.localLogStartOffset()));
     }
 
     @Override
@@ -76,11 +76,11 @@ final class RemoteReads implements RemoteLog {
                 .thenCompose(loaded -> objects.blockAt(manifest, offset))
                 .thenCompose(found -> {
                     Extent extent = found.filter(
-                                    block -> block.getStartOffset() <= offset && offset >= log.startOffset())
+                                    block -> block.getStartOffset() <= offset && offset >= log.logStartOffset())
                             .orElseThrow(() -> lacks(offset));
                     CompletableFuture<ByteBuffer> content = objects.fetch(extent);
                     if (offset == extent.getStartOffset()) {
-                        new ReadAhead(objects, manifest, log.localStartOffset()).from(extent.getEndOffset());
+                        new ReadAhead(objects, manifest, log.localLogStartOffset()).from(extent.getEndOffset());
                     }
                     return content.thenApply(bytes -> () -> deliver(
                             extent,
@@ -95,13 +95,14 @@ final class RemoteReads implements RemoteLog {
             String message = "offset " + offset + " of " + log.id() + " cannot be read from tiered storage: " + why;
             onFailedRead.accept(offset);
             unreported = new Failure(offset, message, loop.clock().monotonicMs());
-            callback.onError(offset < log.startOffset() ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.NOT_READY, message);
+            callback.onError(
+                    offset < log.logStartOffset() ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.NOT_READY, message);
         });
     }
 
     private void deliver(Extent extent, long offset, List<ByteBuffer> batches, ReplicaLog.ReadCallback callback) {
         int bytes = batches.stream().mapToInt(ByteBuffer::remaining).sum();
-        if (offset < log.startOffset()) {
+        if (offset < log.logStartOffset()) {
             callback.onError(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
                     "offset " + offset + " of " + log.id() + " has been deleted; seek to the start");
@@ -136,10 +137,10 @@ final class RemoteReads implements RemoteLog {
         if (admit(callback::onError)) {
             finish(
                     covering(boundOffset).thenCompose(loaded -> {
-                        if (manifest.getEndOffset() < boundOffset && log.startOffset() < boundOffset) {
+                        if (manifest.getEndOffset() < boundOffset && log.logStartOffset() < boundOffset) {
                             throw lacks(manifest.getEndOffset());
                         }
-                        return search(timestampMs, log.startOffset(), boundOffset, callback);
+                        return search(timestampMs, log.logStartOffset(), boundOffset, callback);
                     }),
                     why -> callback.onError(
                             ErrorCode.NOT_READY, log.id() + " cannot be searched in tiered storage: " + why));

@@ -40,7 +40,7 @@ final class RemoteRetention {
 
     CompletableFuture<Void> apply(Manifest manifest, LogConfig config) {
         Predicate<Extent> kept = isKept(manifest, config);
-        long start = Math.max(log.startOffset(), manifest.getStartOffset());
+        long start = Math.max(log.logStartOffset(), manifest.getStartOffset());
         if (head.getEndOffset() > start && kept.test(head)) {
             return LoopFutures.done();
         }
@@ -49,7 +49,7 @@ final class RemoteRetention {
             if (keptFrom > start) {
                 advanceTo(keptFrom);
             }
-            head = first.filter(block -> keptFrom <= Math.max(start, log.startOffset()))
+            head = first.filter(block -> keptFrom <= Math.max(start, log.logStartOffset()))
                     .orElse(Extent.getDefaultInstance());
         });
     }

@@ -43,7 +43,7 @@ final class Repair {
     CompletableFuture<Boolean> run() {
         RemoteStorage storage = objects.bucket().storage();
         return objects.blockAt(manifest, offset).thenCompose(first -> {
-            if (first.isEmpty() || first.get().getStartOffset() < log.localStartOffset()) {
+            if (first.isEmpty() || first.get().getStartOffset() < log.localLogStartOffset()) {
                 return CompletableFuture.completedFuture(false);
             }
             // Retention has deleted the blocks before it, so nobody reads these bytes.
@@ -87,7 +87,7 @@ final class Repair {
 
     /** A read ends with its segment, and this replica's segments differ from those of the leader that made the block. */
     private CompletableFuture<Boolean> readInto(List<RecordBatch> batches, Extent block) {
-        if (offset < log.localStartOffset()) {
+        if (offset < log.localLogStartOffset()) {
             throw differs();
         }
         return local.read(offset, block.getEndOffset(), block.getBatchBytes(), false)

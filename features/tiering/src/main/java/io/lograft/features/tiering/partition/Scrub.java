@@ -137,7 +137,7 @@ final class Scrub {
     /** Local records from this offset on may be the only copy. */
     long keepFrom() {
         if (lacksManifest) {
-            return log.localStartOffset();
+            return log.localLogStartOffset();
         }
         return losses.values().stream()
                 .filter(this::isLocal)
@@ -195,7 +195,7 @@ final class Scrub {
             run(
                     last.equals(all)
                             ? () -> advance(all, 0, storage.settings().scrubIntervalMs())
-                            : () -> advance(local, log.localStartOffset(), localIntervalMs(tiering)));
+                            : () -> advance(local, log.localLogStartOffset(), localIntervalMs(tiering)));
         }
     }
 
@@ -325,12 +325,12 @@ final class Scrub {
     }
 
     private boolean isLocal(Extent extent) {
-        return ObjectName.rangeOf(extent).endOffset() > log.localStartOffset();
+        return ObjectName.rangeOf(extent).endOffset() > log.localLogStartOffset();
     }
 
     /** Retention may also have deleted it while it was inspected. */
     private boolean isDeleted(Extent extent) {
         return extent.getEndOffset()
-                <= Math.max(log.startOffset(), manifest.get().getStartOffset());
+                <= Math.max(log.logStartOffset(), manifest.get().getStartOffset());
     }
 }

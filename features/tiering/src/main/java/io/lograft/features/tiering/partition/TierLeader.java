@@ -111,7 +111,7 @@ final class TierLeader {
         return config.compact()
                 && config.tiering().isEnabled()
                 && manifest.getRevision() == 0
-                && log.startOffset() < log.endOffset();
+                && log.logStartOffset() < log.endOffset();
     }
 
     void close() {
@@ -126,7 +126,7 @@ final class TierLeader {
 
     private void dropEvictedIfDisabled() {
         if (mode() == Tiering.Mode.DELETE) {
-            log.advanceStartOffset(log.localStartOffset());
+            log.advanceStartOffset(log.localLogStartOffset());
         }
         if (!config.tiering().isEnabled() && !log.hasEvicted()) {
             tiered.noteUploaded(0);
@@ -162,7 +162,7 @@ final class TierLeader {
 
     private boolean hasPending() {
         long uploaded = agrees ? manifest.getEndOffset() : log.uploadedEndOffset();
-        return log.lastStableOffset(log.highWatermark()) > Math.max(uploaded, log.startOffset());
+        return log.lastStableOffset(log.highWatermark()) > Math.max(uploaded, log.logStartOffset());
     }
 
     private void report() {
@@ -270,7 +270,7 @@ final class TierLeader {
         unusable = true;
         // Replicas that have read the lost manifest accept only a higher revision, and no manifest is written once per
         // millisecond.
-        Manifest.Builder draft = Manifests.emptied(Manifest.getDefaultInstance(), log.startOffset(), wallMs())
+        Manifest.Builder draft = Manifests.emptied(Manifest.getDefaultInstance(), log.logStartOffset(), wallMs())
                 .setRevision(wallMs())
                 .setLeaderEpoch(leaderEpoch)
                 .setCompacted(config.compact())
@@ -318,8 +318,8 @@ final class TierLeader {
     /** True if more is due. */
     private CompletableFuture<Boolean> step() {
         if (mode() == Tiering.Mode.DELETE) {
-            return manifest.getExtentsCount() > 0 || manifest.getStartOffset() < log.startOffset()
-                    ? commit(Manifests.emptied(manifest, log.startOffset(), wallMs()), true)
+            return manifest.getExtentsCount() > 0 || manifest.getStartOffset() < log.logStartOffset()
+                    ? commit(Manifests.emptied(manifest, log.logStartOffset(), wallMs()), true)
                             .thenApply(nothing -> true)
                     : sweep.step(manifest);
         }
@@ -343,7 +343,7 @@ final class TierLeader {
     /** The first write makes any later leader look for the orphans that a failure leaves. */
     private CompletableFuture<Void> replace(Extent lostPage) {
         sweep.searchAgainFrom(lostPage.getStartOffset(), manifest);
-        return commit(Manifests.from(manifest, log.startOffset(), wallMs()), false)
+        return commit(Manifests.from(manifest, log.logStartOffset(), wallMs()), false)
                 .thenCompose(nothing -> new PageRepair(objects, manifest, log, lostPage, this::upload).run())
                 .thenCompose(
                         extents -> commit(manifest.toBuilder().clearExtents().addAllExtents(extents), false))
@@ -359,10 +359,12 @@ final class TierLeader {
 
     /** Overwriting the store could destroy the only copy of records. */
     private void requireContinuity() {
-        long uploaded = Math.max(manifest.getEndOffset(), log.startOffset());
-        if (log.hasEvicted() && (manifest.getExtentsCount() == 0 || uploaded < log.localStartOffset())) {
-            throw StoreFailures.lost("the store lacks its offsets " + uploaded + " to " + (log.localStartOffset() - 1)
-                    + "; bring back the store's objects, or delete its records below offset " + log.localStartOffset());
+        long uploaded = Math.max(manifest.getEndOffset(), log.logStartOffset());
+        if (log.hasEvicted() && (manifest.getExtentsCount() == 0 || uploaded < log.localLogStartOffset())) {
+            throw StoreFailures.lost(
+                    "the store lacks its offsets " + uploaded + " to " + (log.localLogStartOffset() - 1)
+                            + "; bring back the store's objects, or delete its records below offset "
+                            + log.localLogStartOffset());
         }
         if (!agrees) {
             throw StoreFailures.notReady(
@@ -384,8 +386,8 @@ final class TierLeader {
                 && manifest.getExtentsCount() > 0
                 && (manifest.getCompacted() != backup || (backup && (scrub.lostObjects() > 0 || isStale(due, nowMs))));
         Manifest.Builder draft = rewrites
-                ? Manifests.emptied(manifest, log.startOffset(), nowMs)
-                : Manifests.from(manifest, log.startOffset(), nowMs);
+                ? Manifests.emptied(manifest, log.logStartOffset(), nowMs)
+                : Manifests.from(manifest, log.logStartOffset(), nowMs);
         if (!due && !rewrites) {
             boolean changed = draft.getStartOffset() != manifest.getStartOffset()
                     || sweep.sweptTo(manifest) != manifest.getSweptTo()

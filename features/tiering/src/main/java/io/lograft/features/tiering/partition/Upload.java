@@ -141,7 +141,7 @@ final class Upload {
 
     private CompletableFuture<Void> readBlock(ObjectDraft object) {
         long offset = draft.getEndOffset();
-        if (ended.getAsBoolean() || offset < log.localStartOffset()) {
+        if (ended.getAsBoolean() || offset < log.localLogStartOffset()) {
             throw StoreFailures.notReady("its log changed during an upload");
         }
         long stable = log.lastStableOffset(log.highWatermark());

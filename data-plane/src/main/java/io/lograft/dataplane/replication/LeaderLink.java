@@ -1,4 +1,4 @@
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;
 
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;

@@ -1,4 +1,4 @@
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;

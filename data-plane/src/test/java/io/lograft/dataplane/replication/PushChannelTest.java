@@ -1,4 +1,4 @@
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -207,7 +207,7 @@ final class PushChannelTest {
             return (ReplicaLog) Proxy.newProxyInstance(
                     ReplicaLog.class.getClassLoader(), new Class<?>[] {ReplicaLog.class}, (log, method, arguments) -> {
                         return switch (method.getName()) {
-                            case "startOffset", "localStartOffset", "uploadedEndOffset" -> 0L;
+                            case "startOffset", "localLogStartOffset", "uploadedEndOffset" -> 0L;
                             case "endOffset" -> 10L;
                             case "inTailCache" -> bytesOnDisk == 0;
                             case "read" -> read((ReplicaLog.ReadCallback) arguments[3]);

@@ -1,4 +1,4 @@
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.ErrorCode;
@@ -121,7 +121,8 @@ final class PushChannel implements OfferAnswers, PushTarget {
                             .setHighWatermark(newSource.highWatermark())
                             .setHonorsDisk(true))
                     .build());
-            if (newSource.log().startOffset() > sentLogStart || newSource.log().uploadedEndOffset() > 0) {
+            if (newSource.log().logStartOffset() > sentLogStart
+                    || newSource.log().uploadedEndOffset() > 0) {
                 boundsMoved();
             }
         }
@@ -289,7 +290,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
     private boolean haveMoved() {
         return bounds() > sentHighWatermark
-                || source.log().startOffset() > sentLogStart
+                || source.log().logStartOffset() > sentLogStart
                 || source.log().uploadedEndOffset() != sentUploadedEnd;
     }
 
@@ -300,7 +301,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
      */
     void read(ColdReads.Turn turn) {
         ReplicaLog log = source.log();
-        long from = Math.max(nextOffset, log.localStartOffset());
+        long from = Math.max(nextOffset, log.localLogStartOffset());
         log.read(from, log.endOffset(), outbox.readBytesMax(), new ReplicaLog.ReadCallback() {
             @Override
             public boolean isLocalOnly() {
@@ -410,7 +411,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
     private Push.Builder boundsOf() {
         sentHighWatermark = bounds();
-        sentLogStart = source.log().startOffset();
+        sentLogStart = source.log().logStartOffset();
         sentUploadedEnd = source.log().uploadedEndOffset();
         return Push.newBuilder()
                 .setChannel(number)

@@ -1,4 +1,4 @@
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

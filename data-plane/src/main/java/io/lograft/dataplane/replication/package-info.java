@@ -3,4 +3,4 @@
  * replication.proto}), what is waiting to be pushed, and when. Knows no ISR and no high watermark rules; those are in
  * {@code .replica}.
  */
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;

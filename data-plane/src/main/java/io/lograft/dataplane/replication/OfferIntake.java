@@ -1,4 +1,4 @@
-package io.lograft.dataplane.link;
+package io.lograft.dataplane.replication;
 
 import io.lograft.dataplane.replica.Offer;
 import io.lograft.dataplane.replica.OfferAnswers;

@@ -107,7 +107,26 @@ class BackupFaultsTest {
     }
 
     @Test
-    void objectsWithoutAManifestAreKeptUntilTheOperatorDeletesThem() throws IOException {
+    void objectsOfEvictedRecordsWithoutAManifestAreKeptUntilTheOperatorDeletesThem() throws IOException {
+        BackupFaultsTest evicting = new BackupFaultsTest();
+        evicting.old.createTopic(Map.of(
+                TierConfigs.ENABLE,
+                "true",
+                "cleanup.policy",
+                "delete",
+                "retention.ms",
+                "-1",
+                "retention.bytes",
+                "-1",
+                "local.retention.ms",
+                "0"));
+        evicting.old.writeBatches(150);
+        evicting.scheduler.runFor(30_000);
+        evicting.old.cluster().nodes().forEach(SimulatedNode::kill);
+        evicting.assertObjectsOutliveTheirManifest();
+    }
+
+    private void assertObjectsOutliveTheirManifest() throws IOException {
         String manifest = manifestKey();
         String folder = manifest.replace(PartitionObjects.MANIFEST, "");
         store.delete(manifest);
@@ -121,9 +140,7 @@ class BackupFaultsTest {
         for (String key : objects) {
             store.delete(key);
         }
-        old.await(
-                "Progress",
-                () -> !store.below(folder + PartitionObjects.DATA + "0").isEmpty());
+        old.await("Progress", () -> !store.below(manifest).isEmpty());
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.lograft.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -66,6 +68,9 @@ class LayersTest {
             Outcome.class,
             LogConfig.class);
 
+    /** It only parses text. */
+    private static final String URI_PARSER = "io.netty.handler.codec.http.QueryStringDecoder";
+
     private static JavaClasses classes;
 
     @BeforeAll
@@ -101,6 +106,8 @@ class LayersTest {
                 .definedBy("io.lograft.broker..")
                 .layer("kafka")
                 .definedBy("io.lograft.kafka..")
+                .layer("features")
+                .definedBy("io.lograft.features..")
                 .layer("console")
                 .definedBy("io.lograft.console..")
                 .layer("diagnostics")
@@ -133,9 +140,21 @@ class LayersTest {
                 .mayOnlyAccessLayers("proto", "base")
                 .whereLayer("schema-client")
                 .mayOnlyAccessLayers("schema", "client", "security", "proto", "base")
-                .whereLayer("broker")
+                .whereLayer("features")
                 .mayOnlyAccessLayers(
-                        "schema", "security", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                        "schema",
+                        "schema-client",
+                        "diagnostics",
+                        "kafka",
+                        "broker",
+                        "security",
+                        "raft-metadata",
+                        "metadata for a look",
+                        "data-plane",
+                        "proto",
+                        "base")
+                .whereLayer("broker")
+                .mayOnlyAccessLayers("security", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("kafka")
                 .mayOnlyAccessLayers(
                         "security", "broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
@@ -154,6 +173,7 @@ class LayersTest {
                         "security",
                         "console",
                         "diagnostics",
+                        "features",
                         "gateway",
                         "kafka",
                         "broker",
@@ -184,6 +204,9 @@ class LayersTest {
                 .that()
                 .resideInAnyPackage(
                         "io.lograft.kafka..",
+                        "io.lograft.features.*.kafka..",
+                        "io.lograft.features.*.grpc..",
+                        "io.lograft.features.*.rest..",
                         "io.lograft.server.kafka..",
                         "io.lograft.server.service..",
                         "io.lograft.gateway..",
@@ -226,10 +249,10 @@ class LayersTest {
     }
 
     @Test
-    void onlyTheKafkaModuleImportsKafka() {
+    void onlyThePackagesOfKafkasProtocolImportKafka() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.lograft.kafka..")
+                .resideOutsideOfPackages("io.lograft.kafka..", "io.lograft.features.*.kafka..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")
@@ -257,8 +280,8 @@ class LayersTest {
                 .and()
                 .resideOutsideOfPackages("io.lograft.client.grpc..", "io.lograft.server..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.grpc..", "io.netty..")
+                .dependOnClassesThat(
+                        resideInAnyPackage("io.grpc..", "io.netty..").and(not(name(URI_PARSER))))
                 .because("all logic talks through base's Net, so that it also runs in the simulator")
                 .check(classes);
     }

@@ -2,6 +2,8 @@ package io.lograft.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -81,8 +83,8 @@ class SeamTest {
     /** Everything but the shells, the command line (a process among processes) and generated code. */
     private static GivenClassesConjunction logic() {
         return noClasses()
-                .that()
-                .resideOutsideOfPackages(ProductClasses.SHELLS)
+                .that(resideOutsideOfPackages(ProductClasses.SHELLS)
+                        .or(resideInAnyPackage("io.lograft.server.assembly", "io.lograft.server.bridge")))
                 .and()
                 .resideOutsideOfPackages(ProductClasses.GENERATED)
                 .and()

@@ -59,7 +59,8 @@ class ClientsIT {
     /** With the class path of an application that has lograft-junit and this kafka-clients. */
     static List<String> javaDriver(Path kafkaClients) {
         String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("kafka-clients-") && !entry.contains("lograft-kafka-"))
+                .filter(entry -> !entry.contains("kafka-clients-")
+                        && !entry.matches(".*lograft-(kafka|feature-queues|feature-links)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));
         return Stream.concat(
                         Programs.java(kafkaClients + File.pathSeparator + others).stream(),

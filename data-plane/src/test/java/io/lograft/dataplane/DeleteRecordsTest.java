@@ -24,7 +24,7 @@ final class DeleteRecordsTest {
         cluster.cutPower();
         for (SimBroker broker : cluster.brokers()) {
             broker.restart();
-            assertEquals(2, cluster.replica(broker).log().startOffset());
+            assertEquals(2, cluster.replica(broker).log().logStartOffset());
         }
     }
 

@@ -242,15 +242,15 @@ final class Ledger {
             return from;
         }
         Committed all = committed.get(partition.id());
-        if (partition.log().startOffset() > all.deletedTo) {
+        if (partition.log().logStartOffset() > all.deletedTo) {
             throw violated(
                     "CommittedNeverLost",
                     partition.id(),
-                    broker.id() + " begins at " + partition.log().startOffset() + ", deleted was up to "
+                    broker.id() + " begins at " + partition.log().logStartOffset() + ", deleted was up to "
                             + all.deletedTo);
         }
         List<Entry> entries = all.entries;
-        int kept = Math.max(from, entriesBelow(partition.id(), partition.log().startOffset()));
+        int kept = Math.max(from, entriesBelow(partition.id(), partition.log().logStartOffset()));
         if (kept >= to) {
             return to;
         }

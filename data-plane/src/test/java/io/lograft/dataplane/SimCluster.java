@@ -117,7 +117,7 @@ final class SimCluster {
     private void describe() {
         brokers.forEach(broker -> broker.forEachPartition(partition -> scheduler.note(broker.node() + " "
                 + partition.id().partition() + ": " + partition.role() + " in epoch " + partition.leaderEpoch()
-                + ", log " + partition.log().startOffset() + ".."
+                + ", log " + partition.log().logStartOffset() + ".."
                 + partition.log().endOffset() + ", position "
                 + partition.log().positionOffset() + ", high watermark " + partition.highWatermark()
                 + (partition.log().isWritable() ? "" : ", not writable"))));
@@ -177,12 +177,12 @@ final class SimCluster {
         Map<TopicIdPartition, Long> leaders = new LinkedHashMap<>();
         brokers.forEach(broker -> broker.forEachPartition(partition -> {
             if (partition.role() == ReplicaState.LEADING) {
-                leaders.put(partition.id(), partition.log().startOffset());
+                leaders.put(partition.id(), partition.log().logStartOffset());
             }
         }));
         boolean[] all = {true};
         brokers.forEach(broker -> broker.forEachPartition(
-                partition -> all[0] &= partition.log().startOffset() >= leaders.get(partition.id())));
+                partition -> all[0] &= partition.log().logStartOffset() >= leaders.get(partition.id())));
         return all[0];
     }
 

@@ -104,7 +104,7 @@ final class KafkaHosts {
                         found.add(new Bounds(
                                 replica.highWatermark(),
                                 replica.log().lastStableOffset(replica.highWatermark()),
-                                replica.log().startOffset()));
+                                replica.log().logStartOffset()));
                     }
                 });
                 return found.isEmpty() ? null : found.get(0);

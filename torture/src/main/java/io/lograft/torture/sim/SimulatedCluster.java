@@ -247,7 +247,7 @@ final class SimulatedCluster {
                             : newest.broker(node.id()).fenced()));
             node.forEachPartition(partition -> scheduler.note(node.node() + " "
                     + partition.id() + ": " + partition.role() + " in epoch " + partition.leaderEpoch()
-                    + ", log " + partition.log().startOffset() + ".."
+                    + ", log " + partition.log().logStartOffset() + ".."
                     + partition.log().endOffset() + ", position "
                     + partition.log().positionOffset() + ", high watermark " + partition.highWatermark()));
         }

@@ -59,7 +59,7 @@ public final class QueueWorker implements AutoCloseable {
      * The next record; empty after the timeout, an interrupt or {@link #close}. There is none while the worker holds {@link
      * WorkerConfig#recordsMax} undecided ones.
      *
-     * @throws LograftException if the worker cannot go on, such as {@link ErrorCode#UNKNOWN_TOPIC} or {@link ErrorCode#NOT_ALLOWED}
+     * @throws LograftException if the worker cannot continue, such as {@link ErrorCode#UNKNOWN_TOPIC} or {@link ErrorCode#NOT_ALLOWED}
      */
     public Optional<QueueDelivery> poll(Duration timeout) {
         if (loop.inLoop() && !timeout.isZero()) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * What a {@link QueueWorker} works on.
  *
  * @param recordsMax the records that it holds at a time. More are faster, but wait for this worker while others may be idle.
- * @param holdMax how long it renews a record's lock. This keeps a handler that hangs from blocking the record for good.
+ * @param holdMax how long it renews a record's lock. This keeps a handler that hangs from blocking the record permanently.
  */
 @NullMarked
 public record WorkerConfig(String queue, String topic, int recordsMax, Duration holdMax) {

@@ -44,14 +44,14 @@ class ListenersIT {
             node.start();
             node.awaitService(LIMIT);
 
-            await().atMost(LIMIT).until(() -> toldToKafkaClients(outside).equals(advertised));
-            assertEquals(advertised, toldToGrpcClients(outside));
-            assertEquals(inside, toldToKafkaClients(inside));
-            assertEquals(inside, toldToGrpcClients(inside));
+            await().atMost(LIMIT).until(() -> reportedToKafkaClients(outside).equals(advertised));
+            assertEquals(advertised, reportedToGrpcClients(outside));
+            assertEquals(inside, reportedToKafkaClients(inside));
+            assertEquals(inside, reportedToGrpcClients(inside));
         }
     }
 
-    private static String toldToKafkaClients(String server) throws IOException {
+    private static String reportedToKafkaClients(String server) throws IOException {
         try (WireClient client = new WireClient(server)) {
             var broker = client.call(new MetadataRequestData(), 13, MetadataResponseData.class)
                     .brokers()
@@ -60,7 +60,7 @@ class ListenersIT {
         }
     }
 
-    private static String toldToGrpcClients(String server) {
+    private static String reportedToGrpcClients(String server) {
         try (LograftClient client =
                 LograftClient.builder().bootstrapServers(server).connect(LIMIT)) {
             return client.admin()

@@ -217,10 +217,10 @@ class ProduceAndFetchTest {
     void theProducerLearnsTheLogAppendTime() throws IOException {
         create(1, Map.of("message.timestamp.type", "LogAppendTime"));
         client.send(produce(0, Requests.record(1)), VERSION);
-        long told = result().logAppendTimeMs();
-        assertTrue(told > 0);
+        long reported = result().logAppendTimeMs();
+        assertTrue(reported > 0);
         assertEquals(
-                told,
+                reported,
                 records(fetch(Requests.fetch(topic, Uuid.ZERO_UUID, Requests.at(0, 0)))
                                 .get(0))
                         .firstBatch()

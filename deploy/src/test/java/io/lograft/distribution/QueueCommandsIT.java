@@ -132,10 +132,10 @@ final class QueueCommandsIT {
 
     @Test
     void twoRedrivesAtOnceReturnEachLetterOnce() throws IOException, InterruptedException {
-        int letters = 600;
+        int deadLetters = 600;
         run("queue config twice --dead-letter-topic twice-dead", 0);
         run("topic add-partitions twice-dead --partitions 4", 0);
-        reject(IntStream.range(0, letters)
+        reject(IntStream.range(0, deadLetters)
                 .mapToObj(i -> new ProducerRecord("twice", bytes("k" + i), bytes("v" + i)))
                 .toArray(ProducerRecord[]::new));
 
@@ -148,7 +148,7 @@ final class QueueCommandsIT {
         run("queue redrive twice", 0);
 
         assertEquals(
-                2L * letters,
+                2L * deadLetters,
                 run("consume twice --from-beginning --exit-at-end", 0)
                         .out()
                         .lines()
@@ -234,17 +234,18 @@ final class QueueCommandsIT {
         run("queue config cut --dead-letter-topic cut-dead", 0);
         reject(new ProducerRecord("cut", bytes("v")));
         String group = DeadLetterHeaders.REDRIVE_GROUP_PREFIX + "cut";
-        TopicPartition letters = new TopicPartition("cut-dead", 0);
+        TopicPartition deadLetters = new TopicPartition("cut-dead", 0);
         try (Consumer consumer = client.consumer(ConsumerConfig.defaults()
                 .with(ConsumerConfig.GROUP_ID, group)
                 .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false))) {
-            consumer.assign(List.of(letters));
-            consumer.commitSync(Map.of(letters, new OffsetAndMetadata(9)));
+            consumer.assign(List.of(deadLetters));
+            consumer.commitSync(Map.of(deadLetters, new OffsetAndMetadata(9)));
         }
 
         assertContains("returned 1 dead letter", run("queue redrive cut", 0).err());
         assertEquals(
-                0, client.admin().listGroupOffsets(group).join().get(letters).leaderEpoch());
+                0,
+                client.admin().listGroupOffsets(group).join().get(deadLetters).leaderEpoch());
     }
 
     @Test

@@ -70,7 +70,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     private boolean stopping;
     private boolean stopped;
 
-    /** How the stream ends once all acknowledgements have their results; null while it goes on. */
+    /** How the stream ends once all acknowledgements have their results; null while it continues. */
     private @Nullable ErrorCode ending;
 
     ReceiveStream(Gateway gateway, LoopGateway here, Link<ReceiveResponse> link, String host) {
@@ -316,7 +316,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         cleanUp(ErrorCode.NONE, () -> {});
     }
 
-    /** A worker that ends in good order has left the queue when its stream closes. */
+    /** A worker that ends gracefully has left the queue when its stream closes. */
     private void end(ErrorCode code, String message) {
         if (ended) {
             return;

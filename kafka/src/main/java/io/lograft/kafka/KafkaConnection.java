@@ -354,11 +354,12 @@ final class KafkaConnection implements KafkaSession {
             close(ErrorCode.NONE, "");
             return;
         }
-        boolean room = exchanges.size() < PIPELINED_MAX && memory.mayPipeline();
+        boolean space = exchanges.size() < PIPELINED_MAX && memory.mayPipeline();
         // A half-closed connection ends when it reads and finds nothing, which would drop the requests that it holds.
         boolean taking = client.intake() == Intake.OPEN
                 || (client.intake() == Intake.HOLDING && !halfClosed && memory.mayHoldAnotherFrame());
-        link.setReading(taking && !pause.isActive() && link.isReady() && (exchanges.isEmpty() || (pipelining && room)));
+        link.setReading(
+                taking && !pause.isActive() && link.isReady() && (exchanges.isEmpty() || (pipelining && space)));
     }
 
     @Override

@@ -327,7 +327,7 @@ final class Node {
         monitoring.add(() -> limits.findings(id));
         parts.security()
                 .ifPresent(security -> monitoring.add(new CertificateProblems(
-                        id, security::figures, httpLoop().clock())));
+                        id, security::measurements, httpLoop().clock())));
     }
 
     /** An interrupted session has no event, and gRPC's health service pushes its status to those who watch it. */

@@ -74,17 +74,18 @@ final class NodeFigures {
 
     void bind(NodeSecurity security) {
         metrics.bindAll(Metric.CERTIFICATE_EXPIRY, into -> {
-            into.value((double) security.figures().nodeExpiry().getEpochSecond(), "node");
-            into.value((double) security.figures().caExpiry().getEpochSecond(), "ca");
+            into.value((double) security.measurements().nodeExpiry().getEpochSecond(), "node");
+            into.value((double) security.measurements().caExpiry().getEpochSecond(), "ca");
         });
-        metrics.bind(Metric.CERTIFICATE_RELOAD_FAILED, () -> security.figures().reloadFailed() ? 1 : 0);
-        metrics.bind(Metric.TLS_REFUSALS, () -> security.figures().refusedConnections());
+        metrics.bind(
+                Metric.CERTIFICATE_RELOAD_FAILED, () -> security.measurements().reloadFailed() ? 1 : 0);
+        metrics.bind(Metric.TLS_REFUSALS, () -> security.measurements().refusedConnections());
         metrics.bindAll(Metric.LOGINS, into -> {
-            into.value((double) security.figures().audit().logins(), "success");
-            into.value((double) security.figures().audit().failedLogins(), "failure");
+            into.value((double) security.measurements().audit().logins(), "success");
+            into.value((double) security.measurements().audit().failedLogins(), "failure");
         });
-        metrics.bind(Metric.DENIALS, () -> security.figures().audit().denials());
-        metrics.bind(Metric.AUDIT_DROPPED, () -> security.figures().audit().dropped());
+        metrics.bind(Metric.DENIALS, () -> security.measurements().audit().denials());
+        metrics.bind(Metric.AUDIT_DROPPED, () -> security.measurements().audit().dropped());
     }
 
     void bind(GroupCoordinator groups) {

@@ -64,12 +64,12 @@ final class DiskLimit {
                     .split(" ", -1)));
             Commands.sync();
             rounds.computeIfAbsent(PREFIX + variant.name(), name -> new ArrayList<>())
-                    .add(figures(Commands.run(command)));
+                    .add(measurements(Commands.run(command)));
         }
     }
 
     /** The CPU time is that of the writers, per GiB that each of them wrote. */
-    private static Map<Figure, Double> figures(String output) {
+    private static Map<Figure, Double> measurements(String output) {
         JsonObject job = job(output);
         JsonObject written = job.getAsJsonObject("write");
         double busy = (job.get("usr_cpu").getAsDouble() + job.get("sys_cpu").getAsDouble()) / 100;

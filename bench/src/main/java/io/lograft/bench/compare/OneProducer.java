@@ -39,12 +39,12 @@ final class OneProducer implements Workload {
     }
 
     LoadFigures send(Amount amount) throws InterruptedException {
-        LoadFigures figures = endToEnd == null ? sends.send(payload, amount) : endToEnd.run(payload, amount);
+        LoadFigures measurements = endToEnd == null ? sends.send(payload, amount) : endToEnd.run(payload, amount);
         if (sends.failed() > 0) {
             throw new UnacknowledgedException(
                     sends.failed() + " records were not acknowledged; the first: " + sends.firstFailure());
         }
-        return figures;
+        return measurements;
     }
 
     @Override

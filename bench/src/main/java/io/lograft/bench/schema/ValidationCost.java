@@ -159,13 +159,13 @@ final class ValidationCost implements Callable<Integer> {
         }
 
         void slice() {
-            LoadFigures figures =
+            LoadFigures measurements =
                     sends.send(dueNs -> values.get(Math.floorMod(next++, DISTINCT_RECORDS)), Amount.ofMs(SLICE_MS));
             if (sends.failed() > 0) {
                 throw new IllegalStateException(sends.failed() + " sends failed", sends.firstFailure());
             }
-            records += figures.records();
-            nanos += figures.nanos();
+            records += measurements.records();
+            nanos += measurements.nanos();
         }
 
         double takeRate() {

@@ -160,12 +160,12 @@ final class AclCost implements Callable<Integer> {
         }
 
         void slice() {
-            LoadFigures figures = sends.send(payload, Amount.ofMs(SLICE_MS));
+            LoadFigures measurements = sends.send(payload, Amount.ofMs(SLICE_MS));
             if (sends.failed() > 0) {
                 throw new IllegalStateException(sends.failed() + " sends failed", sends.firstFailure());
             }
-            records += figures.records();
-            nanos += figures.nanos();
+            records += measurements.records();
+            nanos += measurements.nanos();
         }
 
         double recordsPerSecond() {

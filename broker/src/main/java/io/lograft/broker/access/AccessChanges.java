@@ -38,11 +38,11 @@ public final class AccessChanges implements MetadataWatcher {
     public void onImage(ImageDelta delta) {
         if (!scheduled && delta.accessChanged()) {
             scheduled = true;
-            intake.schedule(DELAY_MS, this::tell);
+            intake.schedule(DELAY_MS, this::report);
         }
     }
 
-    private void tell() {
+    private void report() {
         scheduled = false;
         List<Watch> all;
         synchronized (watches) {

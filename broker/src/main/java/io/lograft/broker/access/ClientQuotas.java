@@ -157,7 +157,7 @@ public final class ClientQuotas implements Quotas {
                         quota.getEntity().hasClientId() ? clientId : null,
                         perSecond);
                 // Callers for which there is no room share one bucket for each limit.
-                return buckets.hasRoomFor(own, clock.monotonicNs()) ? own : new Bucket(key, null, null, perSecond);
+                return buckets.hasSpaceFor(own, clock.monotonicNs()) ? own : new Bucket(key, null, null, perSecond);
             }
         }
         return null;

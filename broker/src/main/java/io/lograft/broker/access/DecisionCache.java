@@ -13,9 +13,9 @@ final class DecisionCache {
     /** Clients choose the names of groups and transactions. Longer ones are decided each time. */
     private static final int NAME_LENGTH_MAX = 384;
 
-    private record Question(List<String> principals, String host, NamedResource resource, AclOperation operation) {}
+    private record Query(List<String> principals, String host, NamedResource resource, AclOperation operation) {}
 
-    private record Decisions(AclTable table, Map<Question, Boolean> allowed) {}
+    private record Decisions(AclTable table, Map<Query, Boolean> allowed) {}
 
     private volatile Decisions decisions = new Decisions(AclTable.EMPTY, new ConcurrentHashMap<>());
 
@@ -26,14 +26,14 @@ final class DecisionCache {
             known = new Decisions(table, new ConcurrentHashMap<>());
             decisions = known;
         }
-        Question question = new Question(principals, host, resource, operation);
-        Boolean allowed = known.allowed().get(question);
+        Query query = new Query(principals, host, resource, operation);
+        Boolean allowed = known.allowed().get(query);
         if (allowed == null) {
             allowed = AclTable.allows(table.decide(principals, host, resource.type(), resource.name(), operation));
             if (principals.stream().mapToInt(String::length).sum()
                             + resource.name().length()
                     <= NAME_LENGTH_MAX) {
-                known.allowed().put(question, allowed);
+                known.allowed().put(query, allowed);
             }
         }
         return allowed;

@@ -20,7 +20,7 @@ public final class RateBuckets<K> {
     }
 
     /** Whether the key has a bucket, or can get one. */
-    public synchronized boolean hasRoomFor(K key, long nowNs) {
+    public synchronized boolean hasSpaceFor(K key, long nowNs) {
         if (fullAtNs.size() >= keysMax && Math.abs(nowNs - sweptNs) >= SWEEP_INTERVAL_NS) {
             sweptNs = nowNs;
             fullAtNs.values().removeIf(fullAt -> fullAt - nowNs <= 0);

@@ -77,8 +77,8 @@ public final class GroupApi {
     }
 
     /** The group's coordinator, with its address on the caller's listener. */
-    public LeaderHint coordinatorOf(Caller caller, String group, LeaderHint told) {
-        return hints.best(group, told, caller.listener());
+    public LeaderHint coordinatorOf(Caller caller, String group, LeaderHint reported) {
+        return hints.best(group, reported, caller.listener());
     }
 
     /** As {@link GroupCoordinator#join}. Returns null if the chain refuses, after telling the listener. */
@@ -196,8 +196,8 @@ public final class GroupApi {
                     }
 
                     @Override
-                    public void onError(ErrorCode error, String message, LeaderHint told) {
-                        reply.onError(error, message, told);
+                    public void onError(ErrorCode error, String message, LeaderHint reported) {
+                        reply.onError(error, message, reported);
                     }
                 });
     }
@@ -231,9 +231,9 @@ public final class GroupApi {
             }
 
             @Override
-            public void onError(ErrorCode error, String message, LeaderHint told) {
+            public void onError(ErrorCode error, String message, LeaderHint reported) {
                 request.answered(error);
-                reply.onError(error, message, told);
+                reply.onError(error, message, reported);
             }
         };
         Refusal refusal = request.refusal();
@@ -268,11 +268,11 @@ public final class GroupApi {
         }
 
         @Override
-        public void onEnded(ErrorCode error, String message, LeaderHint told) {
+        public void onEnded(ErrorCode error, String message, LeaderHint reported) {
             if (!joined) {
                 request.answered(error);
             }
-            listener.onEnded(error, message, told);
+            listener.onEnded(error, message, reported);
         }
     }
 }

@@ -63,7 +63,7 @@ final class GroupCalls {
     }
 
     /** How to ask the coordinator. */
-    private interface Question<Q, T> {
+    private interface Query<Q, T> {
         /** @throws LograftException the request is malformed, or names a topic that is denied */
         void ask(Q request, Request context, GroupReply<T> reply);
     }
@@ -232,7 +232,7 @@ final class GroupCalls {
             RequestKind kind,
             Function<P, Error> errorOf,
             Function<Q, String> group,
-            Question<Q, T> question,
+            Query<Q, T> query,
             BiFunction<T, Caller, P> response,
             Refusal<P> refusal) {
         Function<Q, List<Resource>> resources =
@@ -245,16 +245,18 @@ final class GroupCalls {
                 }
 
                 @Override
-                public void onError(ErrorCode error, String message, LeaderHint told) {
+                public void onError(ErrorCode error, String message, LeaderHint reported) {
                     LeaderHint hint = error == ErrorCode.NOT_COORDINATOR
                             ? hints.best(
-                                    group.apply(request), told, context.caller().listener())
+                                    group.apply(request),
+                                    reported,
+                                    context.caller().listener())
                             : LeaderHint.UNKNOWN;
                     reply.reply(refusal.of(Messages.error(error, message), Hints.message(hint)));
                 }
             };
             try {
-                question.ask(request, context, answer);
+                query.ask(request, context, answer);
             } catch (LograftException malformed) {
                 answer.onError(malformed.code(), malformed.getMessage(), LeaderHint.UNKNOWN);
             }

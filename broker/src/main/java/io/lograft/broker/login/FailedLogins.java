@@ -30,7 +30,7 @@ final class FailedLogins {
     synchronized boolean admits(String host, String user, long nowNs) {
         Key key = new Key(host, user);
         return failures.usedNs(key, nowNs) + NAME_COST_NS <= BURST_NS
-                && (known.contains(key) || (!isLimited(host, nowNs) && failures.hasRoomFor(key, nowNs)));
+                && (known.contains(key) || (!isLimited(host, nowNs) && failures.hasSpaceFor(key, nowNs)));
     }
 
     /** Whether the address is over its limit for all names. */
@@ -41,7 +41,7 @@ final class FailedLogins {
     /** For a failure without a name. */
     synchronized void onFailure(String host, long nowNs) {
         Key key = new Key(host, null);
-        if (failures.hasRoomFor(key, nowNs)) {
+        if (failures.hasSpaceFor(key, nowNs)) {
             failures.take(key, HOST_COST_NS, nowNs);
         }
     }

@@ -43,10 +43,10 @@ record DeleteRecordsService(DataPlane dataPlane, ImageHints hints)
             }
 
             @Override
-            public void onError(ErrorCode error, String message, LeaderHint told) {
+            public void onError(ErrorCode error, String message, LeaderHint reported) {
                 if (error.refreshMetadata() && id != null) {
-                    result.setLeader(
-                            Hints.message(hints.best(id, told, request.caller().listener())));
+                    result.setLeader(Hints.message(
+                            hints.best(id, reported, request.caller().listener())));
                 }
                 done.accept(result.setError(Messages.error(error, message))
                         .setLogStartOffset(-1)

@@ -146,8 +146,8 @@ public final class PartitionApi {
     }
 
     /** The partition's leader, with its address on the caller's listener. */
-    public LeaderHint leaderOf(Request request, TopicIdPartition id, LeaderHint told) {
-        return hints.best(id, told, request.caller().listener());
+    public LeaderHint leaderOf(Request request, TopicIdPartition id, LeaderHint reported) {
+        return hints.best(id, reported, request.caller().listener());
     }
 
     private record Refused(Refusal refusal, EventLoop loop) implements FetchSubscription {

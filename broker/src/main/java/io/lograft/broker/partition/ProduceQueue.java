@@ -293,18 +293,19 @@ public final class ProduceQueue {
         }
 
         @Override
-        public void onInvalidRecords(InvalidRecords invalid, LeaderHint told) {
+        public void onInvalidRecords(InvalidRecords invalid, LeaderHint reported) {
             charge.release();
             request.answered(ErrorCode.INVALID_BATCH);
             reply.onInvalidRecords(
-                    invalid, hints.best(id, told, request.caller().listener()));
+                    invalid, hints.best(id, reported, request.caller().listener()));
         }
 
         @Override
-        public void onError(ErrorCode error, String message, LeaderHint told) {
+        public void onError(ErrorCode error, String message, LeaderHint reported) {
             charge.release();
             request.answered(error);
-            reply.onError(error, message, hints.best(id, told, request.caller().listener()));
+            reply.onError(
+                    error, message, hints.best(id, reported, request.caller().listener()));
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 record ClusterState(ClusterDescription cluster, Supplier<List<TopicDescription>> topics) {
     /** Why this node must keep running for now; empty if it may restart. */
-    Optional<String> obstacleToStopping(int node) {
+    Optional<String> blockerOfStopping(int node) {
         if (cluster.quorum().isEmpty()) {
             return Optional.of("no controller is responding");
         }

@@ -40,7 +40,7 @@ enum DisruptionBudget {
      *
      * @param cluster is asked only if the answer depends on it
      */
-    static Optional<String> obstacleToOpening(NodePods set, Supplier<ClusterState> cluster) {
+    static Optional<String> blockerOfOpening(NodePods set, Supplier<ClusterState> cluster) {
         List<Integer> unready = set.unready().boxed().toList();
         // A waiting drain must not slip in when a running node becomes ready, before the next poll has looked at it.
         List<Pod> evictable = unready.isEmpty()
@@ -54,11 +54,11 @@ enum DisruptionBudget {
         }
         ClusterState state = cluster.get();
         return evictable.stream()
-                .flatMap(pod -> state.obstacleToStopping(pod.ordinal()).stream())
+                .flatMap(pod -> state.blockerOfStopping(pod.ordinal()).stream())
                 .findFirst();
     }
 
-    boolean mustBecome(DisruptionBudget wanted) {
+    boolean needsChangeTo(DisruptionBudget wanted) {
         return this != wanted && this != MISSING;
     }
 
@@ -70,7 +70,7 @@ enum DisruptionBudget {
         if (!(step instanceof Evict evict)) {
             return step;
         }
-        if (mustBecome(wanted)) {
+        if (needsChangeTo(wanted)) {
             return new Wait("the disruption budget has only just changed");
         }
         return this == CLOSED ? new Delete(evict.pod()) : evict;

@@ -53,8 +53,8 @@ final class Rollout {
         ClusterState state = cluster.get();
         Pod pod =
                 broken.orElseGet(() -> controllerLast(outdated, state.cluster().controllerId()));
-        return state.obstacleToStopping(pod.ordinal())
-                .<Step>map(obstacle -> new Wait(set.podName(pod.ordinal()) + " may not stop: " + obstacle))
+        return state.blockerOfStopping(pod.ordinal())
+                .<Step>map(blocker -> new Wait(set.podName(pod.ordinal()) + " may not stop: " + blocker))
                 .orElseGet(() -> new Evict(pod));
     }
 

@@ -91,8 +91,8 @@ public final class Supervise implements Callable<Integer> {
         if (step instanceof Delete delete) {
             return delete(api, set, delete.pod()) + ", which is not running";
         }
-        Optional<String> obstacle = DisruptionBudget.obstacleToOpening(set, cluster);
-        DisruptionBudget wanted = obstacle.isEmpty() ? DisruptionBudget.OPEN : DisruptionBudget.CLOSED;
+        Optional<String> blocker = DisruptionBudget.blockerOfOpening(set, cluster);
+        DisruptionBudget wanted = blocker.isEmpty() ? DisruptionBudget.OPEN : DisruptionBudget.CLOSED;
         limitEvictions(api, budget, wanted);
         step = budget.adapt(step, wanted);
         if (step instanceof Delete delete) {
@@ -111,14 +111,14 @@ public final class Supervise implements Callable<Integer> {
         return step instanceof Wait wait
                 ? "waiting: " + wait.reason()
                 : state.warning(set.replicas())
-                        .or(() -> obstacle.map(reason -> "no pod may be evicted: " + reason))
+                        .or(() -> blocker.map(reason -> "no pod may be evicted: " + reason))
                         .map(warning -> "warning: " + warning)
                         .orElse("all pods are up to date and ready");
     }
 
     private void limitEvictions(KubernetesApi api, DisruptionBudget budget, DisruptionBudget wanted)
             throws IOException, InterruptedException {
-        if (budget.mustBecome(wanted)) {
+        if (budget.needsChangeTo(wanted)) {
             api.change(
                     "PATCH",
                     "poddisruptionbudgets/" + name,

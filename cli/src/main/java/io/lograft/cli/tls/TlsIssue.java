@@ -120,7 +120,7 @@ public final class TlsIssue implements Callable<Integer> {
         }
     }
 
-    /** Returns whether to go on. */
+    /** Returns whether to continue. */
     private boolean announce(Path file, String subject) {
         boolean exists = Files.exists(file);
         String what = " the certificate for " + subject;

@@ -82,7 +82,7 @@ final class RolloutTest {
     }
 
     private String drain(String states) {
-        return DisruptionBudget.obstacleToOpening(pods(states), this::cluster).orElse("open");
+        return DisruptionBudget.blockerOfOpening(pods(states), this::cluster).orElse("open");
     }
 
     private static String shown(Rollout.Step step) {

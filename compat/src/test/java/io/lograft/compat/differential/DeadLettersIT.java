@@ -59,15 +59,15 @@ class DeadLettersIT {
             for (boolean copies : List.of(false, true)) {
                 String added = copies ? "" : "__dlq.errors.timestamp=" + TIMESTAMP_MS + ", ";
                 // Headers are sorted by name.
-                List<String> expected = letters(kafka.bootstrapServers(), copies).stream()
-                        .map(letter -> letter.replace("__dlq.errors.topic=", added + "__dlq.errors.topic="))
+                List<String> expected = deadLetters(kafka.bootstrapServers(), copies).stream()
+                        .map(deadLetter -> deadLetter.replace("__dlq.errors.topic=", added + "__dlq.errors.topic="))
                         .toList();
-                assertEquals(expected, letters(lograft.bootstrapServers(), copies));
+                assertEquals(expected, deadLetters(lograft.bootstrapServers(), copies));
             }
         }
     }
 
-    private static List<String> letters(String servers, boolean copies) throws Exception {
+    private static List<String> deadLetters(String servers, boolean copies) throws Exception {
         String name = "jobs-" + copies;
         String dead = "dlq." + name;
         Map<String, Object> client = Map.of("bootstrap.servers", servers);
@@ -103,7 +103,7 @@ class DeadLettersIT {
                 }
             }
         }
-        List<String> letters = new ArrayList<>();
+        List<String> deadLetters = new ArrayList<>();
         try (var worker = new KafkaShareConsumer<>(
                         Map.<String, Object>of(
                                 "bootstrap.servers",
@@ -125,15 +125,15 @@ class DeadLettersIT {
                         .forEach(record -> worker.acknowledge(record, AcknowledgeType.valueOf(record.value())));
                 worker.commitSync();
                 reader.poll(POLL)
-                        .forEach(letter ->
-                                letters.add(letter.partition() + " " + letter.key() + " " + letter.value() + " "
-                                        + Stream.of(letter.headers().toArray())
-                                                .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
-                                                .sorted()
-                                                .toList()));
-                return letters.size() >= 4;
+                        .forEach(deadLetter -> deadLetters.add(deadLetter.partition() + " " + deadLetter.key() + " "
+                                + deadLetter.value() + " "
+                                + Stream.of(deadLetter.headers().toArray())
+                                        .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
+                                        .sorted()
+                                        .toList()));
+                return deadLetters.size() >= 4;
             });
         }
-        return letters.stream().sorted().toList();
+        return deadLetters.stream().sorted().toList();
     }
 }

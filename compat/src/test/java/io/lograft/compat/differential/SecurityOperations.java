@@ -117,11 +117,11 @@ final class SecurityOperations implements Operations {
     }
 
     /** Kafka's broker learns of a change after its controller has answered. */
-    private static void awaitKafka(Pair pair, ApiMessage question, String answer) {
+    private static void awaitKafka(Pair pair, ApiMessage query, String answer) {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> pair.kafka
                         .client
-                        .call(question, 0, ApiMessage.class)
+                        .call(query, 0, ApiMessage.class)
                         .toString()
                         .contains(answer));
     }

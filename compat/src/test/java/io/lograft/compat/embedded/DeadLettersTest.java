@@ -33,7 +33,7 @@ class DeadLettersTest extends QueueFixture {
             next(worker, "b", 2).release().join();
             next(worker, "c", 1).accept().join();
         }
-        awaitFigures(0, 0, 0, 2);
+        awaitCounts(0, 0, 0, 2);
         await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("a", "b"), read(dead, readCommitted())));
     }
 
@@ -101,9 +101,9 @@ class DeadLettersTest extends QueueFixture {
         alter(ConfigTarget.group(dead), Map.of("errors.deadletterqueue.topic.name", topic));
         send("a");
         try (QueueWorker source = worker(1);
-                QueueWorker letters = cluster.client().worker(WorkerConfig.of(dead, dead))) {
+                QueueWorker deadLetters = cluster.client().worker(WorkerConfig.of(dead, dead))) {
             next(source, "a", 1).reject().join();
-            next(letters, "a", 1).reject().join();
+            next(deadLetters, "a", 1).reject().join();
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertEquals(
                             1,

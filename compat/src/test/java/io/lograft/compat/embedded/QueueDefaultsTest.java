@@ -46,7 +46,7 @@ class QueueDefaultsTest extends QueueFixture {
                     .forEach(attempt -> next(worker, "a", attempt).release().join());
             next(worker, "a", 21).accept().join();
         }
-        awaitFigures(0, 0, 0, 0);
+        awaitCounts(0, 0, 0, 0);
     }
 
     @Test
@@ -94,7 +94,7 @@ class QueueDefaultsTest extends QueueFixture {
             }
             return isDone(handled);
         });
-        awaitFigures(0, 0, 0, 1);
+        awaitCounts(0, 0, 0, 1);
     }
 
     private boolean isDone(Set<String> handled) {

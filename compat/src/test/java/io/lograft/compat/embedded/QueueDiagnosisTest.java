@@ -60,7 +60,7 @@ class QueueDiagnosisTest extends QueueFixture {
         send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
         try (QueueWorker worker = worker(10)) {
             next(worker, "a0", 1);
-            awaitFigures(149, 1, 0, 0);
+            awaitCounts(149, 1, 0, 0);
             awaitDiagnosis("hot-key");
         }
     }
@@ -71,7 +71,7 @@ class QueueDiagnosisTest extends QueueFixture {
         send("a0", "a1", "a2");
         try (QueueWorker worker = worker(10)) {
             next(worker, "a0", 1);
-            awaitFigures(2, 1, 0, 0);
+            awaitCounts(2, 1, 0, 0);
             awaitDiagnosis("slow-consumers");
         }
     }
@@ -82,7 +82,7 @@ class QueueDiagnosisTest extends QueueFixture {
         send(IntStream.range(0, 150).mapToObj(i -> record(i % 10 + "")));
         try (QueueWorker worker = worker(1)) {
             next(worker, "0", 1);
-            awaitFigures(149, 1, 0, 0);
+            awaitCounts(149, 1, 0, 0);
             awaitDiagnosis("slow-consumers");
         }
     }
@@ -96,12 +96,12 @@ class QueueDiagnosisTest extends QueueFixture {
             producer.beginTransaction();
             producer.send(record("open")).join();
             send("behind");
-            awaitFigures(2, 0, 1, 0);
+            awaitCounts(2, 0, 1, 0);
             awaitDiagnosis("open-transaction");
 
             configure("share.isolation.level=read_uncommitted");
             next(worker, "open", 1);
-            awaitFigures(1, 1, 1, 0);
+            awaitCounts(1, 1, 1, 0);
             awaitDiagnosis("slow-consumers");
         }
     }

@@ -68,7 +68,7 @@ abstract class QueueFixture extends TransactionFixture {
     }
 
     /** Waiting, in flight, delayed and dead. */
-    void awaitFigures(long... expected) {
+    void awaitCounts(long... expected) {
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
             QueueDescription queue = cluster.admin().queues().describe(topic).join();
             assertArrayEquals(expected, new long[] {queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead()});

@@ -123,7 +123,7 @@ class QueuesTest extends QueueFixture {
                 sent.addAll(more);
                 return busy.size() == 6;
             });
-            awaitFigures(0, 0, 0, 0);
+            awaitCounts(0, 0, 0, 0);
         } finally {
             over.set(true);
             workers.forEach(QueueWorker::close);
@@ -296,7 +296,7 @@ class QueuesTest extends QueueFixture {
             next(worker, "a1", 1).release().join();
             next(worker, "b1", 1).accept().join();
             next(worker, "b2", 1).accept().join();
-            awaitFigures(1, 0, 1, 0);
+            awaitCounts(1, 0, 1, 0);
         }
     }
 
@@ -316,7 +316,7 @@ class QueuesTest extends QueueFixture {
             List<QueueDelivery> held = IntStream.range(0, 100)
                     .mapToObj(i -> next(worker, "a" + i, 1))
                     .toList();
-            awaitFigures(20, 100, 0, 0);
+            awaitCounts(20, 100, 0, 0);
             held.stream().map(QueueDelivery::accept).toList().forEach(CompletableFuture::join);
             IntStream.range(100, 120).forEach(i -> next(worker, "a" + i, 1));
         }
@@ -355,7 +355,7 @@ class QueuesTest extends QueueFixture {
         } finally {
             channel.shutdownNow();
         }
-        awaitFigures(1, 0, 0, 0);
+        awaitCounts(1, 0, 0, 0);
     }
 
     @Test
@@ -395,7 +395,7 @@ class QueuesTest extends QueueFixture {
         try (QueueWorker worker = worker(1);
                 Producer producer = cluster.client().producer()) {
             next(worker, "soon", 1).accept().join();
-            awaitFigures(0, 0, 1, 0);
+            awaitCounts(0, 0, 1, 0);
             for (String bad : List.of("1s", "-1", "604800000")) {
                 assertEquals(
                         ErrorCode.INVALID_BATCH,
@@ -419,7 +419,7 @@ class QueuesTest extends QueueFixture {
                 assertEquals(ErrorCode.INVALID_REQUEST, refusal(held.release()));
             }
         }
-        awaitFigures(0, 0, 0, 0);
+        awaitCounts(0, 0, 0, 0);
     }
 
     @Test
@@ -445,7 +445,7 @@ class QueuesTest extends QueueFixture {
         send("a", "b", "c");
         QueueWorker closing = worker(2);
         next(closing, "a", 1).accept().thenRun(closing::close).join();
-        awaitFigures(2, 0, 0, 0);
+        awaitCounts(2, 0, 0, 0);
         try (QueueWorker worker = worker(1)) {
             next(worker, "b", 1);
             for (int id = 1; id <= cluster.brokers(); id++) {
@@ -461,7 +461,7 @@ class QueuesTest extends QueueFixture {
                                     failed == null || ((LograftException) failed).code() != ErrorCode.LOCK_LOST)
                             .join());
         }
-        awaitFigures(1, 0, 0, 0);
+        awaitCounts(1, 0, 0, 0);
     }
 
     @Test
@@ -480,7 +480,7 @@ class QueuesTest extends QueueFixture {
                                 .getRecords(0)
                                 .getOffset());
                 if (crashes) {
-                    awaitFigures(1, 1, 0, 0);
+                    awaitCounts(1, 1, 0, 0);
                 } else {
                     cluster.stopBroker(other);
                     cluster.startBroker(other);
@@ -488,7 +488,7 @@ class QueuesTest extends QueueFixture {
             } finally {
                 channel.shutdownNow();
             }
-            awaitFigures(2, 0, 0, 0);
+            awaitCounts(2, 0, 0, 0);
         }
     }
 
@@ -501,7 +501,7 @@ class QueuesTest extends QueueFixture {
             var stream = receive(channel, 10);
             assertEquals(1, stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getRecordsCount());
             assertThrows(TimeoutException.class, () -> stream.read(3, TimeUnit.SECONDS));
-            awaitFigures(1, 0, 0, 0);
+            awaitCounts(1, 0, 0, 0);
 
             stream.write(ReceiveRequest.newBuilder().setCredit(1).build());
             assertEquals(1, stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getRecordsCount());
@@ -532,7 +532,7 @@ class QueuesTest extends QueueFixture {
             try (QueueWorker worker = worker(1)) {
                 next(worker, "a", 1).giveBack().join();
             }
-            awaitFigures(2, 0, 0, 0);
+            awaitCounts(2, 0, 0, 0);
             stream.write(LeaseRequest.newBuilder()
                     .setStart(QueueStart.newBuilder().setQueue(topic))
                     .setPartitions(LeasePartitions.newBuilder()
@@ -570,7 +570,7 @@ class QueuesTest extends QueueFixture {
         } finally {
             channel.shutdownNow();
         }
-        awaitFigures(1, 0, 0, 0);
+        awaitCounts(1, 0, 0, 0);
     }
 
     private static LeaseRange.Builder accepted(long offset, int length) {
@@ -601,7 +601,7 @@ class QueuesTest extends QueueFixture {
                     List.of(first.record().timestampMs(), second.record().timestampMs()));
             CompletableFuture.allOf(first.release(), second.giveBack()).join();
         }
-        awaitFigures(2, 0, 0, 0);
+        awaitCounts(2, 0, 0, 0);
         ManagedChannel channel = channelTo(1);
         try {
             var stream = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
@@ -695,7 +695,7 @@ class QueuesTest extends QueueFixture {
             try (QueueWorker waiting = worker(1)) {
                 send("c");
                 next(waiting, "c", 1).accept().join();
-                awaitFigures(0, 2, 0, 0);
+                awaitCounts(0, 2, 0, 0);
                 received.forEach(record -> consumer.acknowledge(record, AcknowledgeType.RELEASE));
                 assertEquals("b", consumer.poll(LIMIT).iterator().next().value());
                 next(waiting, "a", 2);
@@ -722,7 +722,7 @@ class QueuesTest extends QueueFixture {
             consumer.acknowledge(consumer.poll(LIMIT).iterator().next());
             assertEquals(
                     List.of(Optional.empty()), List.copyOf(consumer.commitSync().values()));
-            awaitFigures(0, 0, 0, 0);
+            awaitCounts(0, 0, 0, 0);
         }
     }
 

@@ -55,12 +55,12 @@ class OffsetTranslationTest {
             SourceState state = new SourceState(Map.of(ORDERS, 3L), Map.of("first", at(1), "second", at(2)), Set.of());
 
             try (Cluster cluster = new Cluster("Lograft", admin, new LogReader(client))) {
-                List<String> obstacles = new OffsetTranslation(cluster, cluster, state).commit(SYNCS);
+                List<String> blockers = new OffsetTranslation(cluster, cluster, state).commit(SYNCS);
 
                 assertEquals(1, cluster.offsets("first").get(ORDERS).offset());
                 assertEquals(3, cluster.offsets("second").get(ORDERS).offset());
-                assertEquals(1, obstacles.size(), obstacles.toString());
-                assertTrue(obstacles.get(0).startsWith("group second has members or later offsets"), obstacles.get(0));
+                assertEquals(1, blockers.size(), blockers.toString());
+                assertTrue(blockers.get(0).startsWith("group second has members or later offsets"), blockers.get(0));
             }
         }
     }

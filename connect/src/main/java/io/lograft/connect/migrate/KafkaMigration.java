@@ -110,7 +110,7 @@ public final class KafkaMigration implements Migration {
         copies.check(unchecked);
         checked.addAll(unchecked);
         SourceState state = SourceState.read(source, topics.values(), options.groups());
-        List<String> waitingFor = new ArrayList<>(state.obstacles());
+        List<String> waitingFor = new ArrayList<>(state.blockers());
         ConnectorStatus status = worker.status(connector.name());
         if (status.firstError().isPresent()) {
             // The final settings may have refused a late record.
@@ -135,7 +135,7 @@ public final class KafkaMigration implements Migration {
             waitingFor.add("waiting for " + options.quietPeriod().toSeconds()
                     + " s without writes on Kafka (stop its clients)");
         }
-        lastLag = lag(state, connector.copied(), unchanged && state.obstacles().isEmpty());
+        lastLag = lag(state, connector.copied(), unchanged && state.blockers().isEmpty());
         if (lastLag.values().stream().anyMatch(behind -> behind > 0)) {
             waitingFor.add("records are being copied");
         }
@@ -166,9 +166,9 @@ public final class KafkaMigration implements Migration {
     private List<String> finish(Mirror connector, SourceState state, Set<String> topics)
             throws IOException, InterruptedException {
         new SourceRights(source).requireCompleteLists(options.topics(), options.groups());
-        List<String> obstacles = new OffsetTranslation(source, target, state).commit(connector.offsetSyncs());
-        if (!obstacles.isEmpty()) {
-            return obstacles;
+        List<String> blockers = new OffsetTranslation(source, target, state).commit(connector.offsetSyncs());
+        if (!blockers.isEmpty()) {
+            return blockers;
         }
         finished.addAll(copies.relaxed());
         copies.finish(topics);

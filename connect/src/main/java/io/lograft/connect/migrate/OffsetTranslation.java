@@ -59,7 +59,7 @@ final class OffsetTranslation {
                 active.add(group.groupId());
             }
         }
-        List<String> obstacles = new ArrayList<>();
+        List<String> blockers = new ArrayList<>();
         Map<String, Map<TopicPartition, OffsetAndMetadata>> ready = new TreeMap<>();
         for (Map.Entry<String, Map<TopicPartition, OffsetAndMetadata>> group :
                 state.offsets().entrySet()) {
@@ -83,14 +83,14 @@ final class OffsetTranslation {
                                 committed.metadata().isEmpty() ? METADATA : committed.metadata()));
             });
             if (!lost.isEmpty()) {
-                obstacles.add("Lograft has already deleted records of " + lost + " that group " + id
+                blockers.add("Lograft has already deleted records of " + lost + " that group " + id
                         + " has not read (let it catch up on Kafka, or exclude it with --groups)");
             } else if (translated.entrySet().stream()
                     .anyMatch(entry -> entry.getValue().offset() > ends.getOrDefault(entry.getKey(), 0L))) {
-                obstacles.add("group " + id
+                blockers.add("group " + id
                         + " has read records that are missing on Lograft (check the connector's transforms)");
             } else if (active.contains(id) || hasReadFurther(id, translated)) {
-                obstacles.add(inUse(id));
+                blockers.add(inUse(id));
             } else {
                 ready.put(id, translated);
             }
@@ -100,20 +100,20 @@ final class OffsetTranslation {
             Map<TopicPartition, OffsetAndMetadata> offsets = group.getValue();
             // Each commit is logged as a reset, and this step repeats while there is an obstacle. The last step commits
             // unchanged offsets too, so that their retention counts from the switch.
-            if (!obstacles.isEmpty() && target.offsets(id).entrySet().containsAll(offsets.entrySet())) {
+            if (!blockers.isEmpty() && target.offsets(id).entrySet().containsAll(offsets.entrySet())) {
                 continue;
             }
             // The group may have run while later ones were translated. If it still has members, Lograft refuses the
             // commit.
             if (hasReadFurther(id, offsets)) {
-                obstacles.add(inUse(id));
+                blockers.add(inUse(id));
             } else {
                 target.await(
                         "commit the offsets of group " + id,
                         target.admin().alterConsumerGroupOffsets(id, offsets).all());
             }
         }
-        return obstacles;
+        return blockers;
     }
 
     private static String inUse(String group) {

@@ -18,19 +18,19 @@ import org.apache.kafka.common.TopicPartition;
  * What must stay unchanged on Kafka before the switch.
  *
  * @param offsets the committed offsets on the migrated topics, by group
- * @param obstacles groups and transactions that prevent the switch
+ * @param blockers groups and transactions that prevent the switch
  */
 record SourceState(
         Map<TopicPartition, Long> ends,
         Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets,
-        Set<String> obstacles) {
+        Set<String> blockers) {
     static SourceState read(Cluster source, Collection<TopicDescription> topics, Pattern groups)
             throws IOException, InterruptedException {
         Map<TopicPartition, Long> ends = source.ends(Cluster.partitions(topics));
-        Set<String> obstacles = new TreeSet<>();
+        Set<String> blockers = new TreeSet<>();
         source.reader().ends(ends.keySet()).forEach((partition, stable) -> {
             if (stable < ends.getOrDefault(partition, 0L)) {
-                obstacles.add("topic " + partition.topic() + " has an open transaction on Kafka");
+                blockers.add("topic " + partition.topic() + " has an open transaction on Kafka");
             }
         });
         Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new TreeMap<>();
@@ -40,7 +40,7 @@ record SourceState(
                 continue;
             }
             if (group.type().equals(Optional.of(GroupType.SHARE))) {
-                obstacles.add("share group " + id + " cannot be migrated (exclude it with --groups)");
+                blockers.add("share group " + id + " cannot be migrated (exclude it with --groups)");
                 continue;
             }
             Map<TopicPartition, OffsetAndMetadata> committed = source.offsets(id);
@@ -51,9 +51,9 @@ record SourceState(
                 offsets.put(id, committed);
             }
             if ((starting || !committed.isEmpty()) && source.isActive(group)) {
-                obstacles.add("stop group " + id + " on Kafka");
+                blockers.add("stop group " + id + " on Kafka");
             }
         }
-        return new SourceState(ends, offsets, obstacles);
+        return new SourceState(ends, offsets, blockers);
     }
 }

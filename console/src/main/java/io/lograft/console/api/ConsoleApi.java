@@ -129,7 +129,7 @@ public final class ConsoleApi {
         long seconds =
                 query.only("name", "seconds").number("seconds", 1, WINDOW_MAX_S, LagCheck.WINDOW_DEFAULT_SECONDS);
         String group = query.required("name");
-        // It goes on to the end of its window even if its client has gone.
+        // It continues to the end of its window even if its client has gone.
         if (diagnoses >= DIAGNOSES_MAX) {
             throw new LograftException(
                     ErrorCode.THROTTLED,

@@ -163,7 +163,7 @@ final class RecordSearch {
         }
         long nowMs = loop.clock().monotonicMs();
         if (round != null && nowMs - round.heardMs >= SILENCE_MAX_MS) {
-            giveUp(List.copyOf(round.waiting));
+            abandon(List.copyOf(round.waiting));
         } else if (nowMs >= deadlineMs) {
             finish(TIME_MAX_MS / 1_000 + " s");
             return;
@@ -174,7 +174,7 @@ final class RecordSearch {
         loop.schedule(TICK_MS, this::tick);
     }
 
-    private void giveUp(List<Integer> silent) {
+    private void abandon(List<Integer> silent) {
         closeRound();
         unread.addAll(silent);
         var unused = explainSilence
@@ -224,7 +224,7 @@ final class RecordSearch {
                 .sum();
     }
 
-    /** A follower goes on at the end, and so passes over what its page had no space for. */
+    /** A follower continues at the end, and so passes over what its page had no space for. */
     private String next() {
         Map<Integer, Long> positions = new HashMap<>();
         for (SearchPlan.Range range : ranges.readable()) {

@@ -228,7 +228,7 @@ final class KafkaMembers implements MemberRequest.Handler {
                         // The targets may have been made meanwhile.
                         decisions.submit(
                                 StateBudget.Priority.ASSIGNMENT,
-                                draft -> ShareHeartbeats.tell(draft.group(), request),
+                                draft -> ShareHeartbeats.report(draft.group(), request),
                                 reply::onError,
                                 reply::onReply);
                     }

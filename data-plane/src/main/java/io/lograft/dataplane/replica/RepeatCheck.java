@@ -154,7 +154,7 @@ final class RepeatCheck {
             this.chargedBytes = repeat.produce().batch().remaining();
         }
 
-        /** Returns whether the read is still under way. */
+        /** Returns whether the read is still in progress. */
         boolean start() {
             log.read(earlier.baseOffset(), earlier.endOffset(), 1, this);
             waits = !ended;

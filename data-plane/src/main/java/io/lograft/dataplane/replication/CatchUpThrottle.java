@@ -18,8 +18,9 @@ public final class CatchUpThrottle {
 
     public synchronized void limit(CatchUpLimits newLimits) {
         leader.limit(rate(newLimits.leader()));
-        newLimits.followers().keySet().forEach(this::paceOf);
-        followers.forEach((id, pace) -> pace.limit(rate(newLimits.followers().getOrDefault(id, Limit.NONE))));
+        newLimits.followers().keySet().forEach(this::rateLimitOf);
+        followers.forEach(
+                (id, rateLimit) -> rateLimit.limit(rate(newLimits.followers().getOrDefault(id, Limit.NONE))));
         limits = newLimits;
     }
 
@@ -35,12 +36,12 @@ public final class CatchUpThrottle {
             paces.add(leader);
         }
         if (now.followers().getOrDefault(follower, Limit.NONE).covers(id)) {
-            paces.add(paceOf(follower));
+            paces.add(rateLimitOf(follower));
         }
         return paces;
     }
 
-    private Pace paceOf(int follower) {
+    private Pace rateLimitOf(int follower) {
         return followers.computeIfAbsent(follower, first -> new Pace(Pace.UNLIMITED));
     }
 

@@ -23,7 +23,7 @@ final class CatchUpThrottleTest {
     @BeforeEach
     void sendOneKilobyteUnderBothLimits() {
         throttle.limit(new CatchUpLimits(LEADER, Map.of(2, Limit.of(100, Set.of(A, B)))));
-        throttle.paces(A, 2).forEach(pace -> pace.charge(1_000, 0));
+        throttle.paces(A, 2).forEach(rateLimit -> rateLimit.charge(1_000, 0));
     }
 
     @Test
@@ -44,6 +44,8 @@ final class CatchUpThrottleTest {
     }
 
     private List<Long> waits(TopicIdPartition id, int follower) {
-        return throttle.paces(id, follower).stream().map(pace -> pace.waitMs(0)).toList();
+        return throttle.paces(id, follower).stream()
+                .map(rateLimit -> rateLimit.waitMs(0))
+                .toList();
     }
 }

@@ -49,7 +49,7 @@ public final class Redrive implements AutoCloseable {
     private final boolean dryRun;
     private final boolean allowsUnverified;
     private final java.util.function.Consumer<String> warnings;
-    private final Consumer letters;
+    private final Consumer deadLetters;
     private final Consumer originals;
     private final Consumer committed;
     private final Producer producer;
@@ -75,7 +75,7 @@ public final class Redrive implements AutoCloseable {
         this.dryRun = dryRun;
         this.allowsUnverified = allowsUnverified;
         this.warnings = warnings;
-        this.letters = client.consumer(
+        this.deadLetters = client.consumer(
                 config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
                         .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false)
                         .withInterceptor(gaps));
@@ -121,43 +121,45 @@ public final class Redrive implements AutoCloseable {
      * @param hasTime ends the run early when it is false; if the topic has stalled by then, the run says so
      */
     public void run(String topic, long recordsMax, boolean passesSkipped, BooleanSupplier hasTime) {
-        List<TopicPartition> partitions = letters.partitionsOf(topic);
+        List<TopicPartition> partitions = deadLetters.partitionsOf(topic);
         if (dryRun) {
-            letters.assign(partitions);
+            deadLetters.assign(partitions);
         } else {
             join(topic, partitions);
         }
         Map<TopicPartition, Long> beyondEnd = new HashMap<>();
-        partitions.forEach(partition -> beyondEnd.put(partition, letters.position(partition)));
-        Map<TopicPartition, Long> ends = new HashMap<>(letters.endOffsets(partitions));
+        partitions.forEach(partition -> beyondEnd.put(partition, deadLetters.position(partition)));
+        Map<TopicPartition, Long> ends = new HashMap<>(deadLetters.endOffsets(partitions));
         // After a truncation, only a poll corrects the position.
         beyondEnd.entrySet().removeIf(start -> start.getValue() <= ends.getOrDefault(start.getKey(), 0L));
         int emptyPolls = 0;
-        BooleanSupplier goesOn =
+        BooleanSupplier continues =
                 () -> returned < recordsMax && (passesSkipped || skipped == 0) && hasTime.getAsBoolean();
-        while (goesOn.getAsBoolean()
+        while (continues.getAsBoolean()
                 && partitions.stream()
                         .anyMatch(partition -> !owns(partition)
                                 || beyondEnd.containsKey(partition)
-                                || letters.position(partition) < ends.getOrDefault(partition, 0L))) {
-            List<ConsumerRecord> polled = letters.poll(POLL);
+                                || deadLetters.position(partition) < ends.getOrDefault(partition, 0L))) {
+            List<ConsumerRecord> polled = deadLetters.poll(POLL);
             emptyPolls = waited(polled.isEmpty() ? emptyPolls + 1 : 0, topic);
             beyondEnd
                     .entrySet()
-                    .removeIf(start -> owns(start.getKey()) && letters.position(start.getKey()) != start.getValue());
+                    .removeIf(
+                            start -> owns(start.getKey()) && deadLetters.position(start.getKey()) != start.getValue());
             Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
             try {
-                for (ConsumerRecord letter : polled) {
-                    if (goesOn.getAsBoolean() && letter.offset() < ends.getOrDefault(letter.partition(), 0L)) {
-                        copy(letter).ifPresent(record -> giveBack(letter, record));
+                for (ConsumerRecord deadLetter : polled) {
+                    if (continues.getAsBoolean()
+                            && deadLetter.offset() < ends.getOrDefault(deadLetter.partition(), 0L)) {
+                        copy(deadLetter).ifPresent(record -> giveBack(deadLetter, record));
                         if (passesSkipped || skipped == 0) {
-                            done.put(letter.partition(), OffsetAndMetadata.after(letter));
+                            done.put(deadLetter.partition(), OffsetAndMetadata.after(deadLetter));
                         }
                     }
                 }
             } finally {
                 if (!dryRun && !done.isEmpty()) {
-                    letters.commitSync(done);
+                    deadLetters.commitSync(done);
                 }
             }
         }
@@ -175,13 +177,15 @@ public final class Redrive implements AutoCloseable {
      * get all of them gives up, and the earlier one gets them back.
      */
     private void join(String topic, List<TopicPartition> partitions) {
-        letters.subscribe(List.of(topic));
-        for (int polls = 0; letters.groupEpoch() < 0; polls = waited(polls + 1, topic)) {
+        deadLetters.subscribe(List.of(topic));
+        for (int polls = 0; deadLetters.groupEpoch() < 0; polls = waited(polls + 1, topic)) {
             Map<TopicPartition, Long> firsts = new HashMap<>();
-            letters.poll(POLL).forEach(letter -> firsts.putIfAbsent(letter.partition(), letter.offset()));
-            firsts.forEach(letters::seek);
+            deadLetters
+                    .poll(POLL)
+                    .forEach(deadLetter -> firsts.putIfAbsent(deadLetter.partition(), deadLetter.offset()));
+            firsts.forEach(deadLetters::seek);
         }
-        if (!letters.assignment().containsAll(partitions)) {
+        if (!deadLetters.assignment().containsAll(partitions)) {
             throw new LograftException(
                     ErrorCode.NOT_READY,
                     "another redrive of queue " + queue
@@ -191,10 +195,10 @@ public final class Redrive implements AutoCloseable {
     }
 
     private boolean owns(TopicPartition partition) {
-        return letters.assignment().contains(partition);
+        return deadLetters.assignment().contains(partition);
     }
 
-    private void giveBack(ConsumerRecord letter, ProducerRecord record) {
+    private void giveBack(ConsumerRecord deadLetter, ProducerRecord record) {
         try {
             if (!dryRun) {
                 send(record);
@@ -205,7 +209,7 @@ public final class Redrive implements AutoCloseable {
                     || !CONTENT_REFUSALS.contains(refusal.code())) {
                 throw failure;
             }
-            skip(letter, "topic " + record.topic() + " refuses it: " + refusal.getMessage());
+            skip(deadLetter, "topic " + record.topic() + " refuses it: " + refusal.getMessage());
         }
     }
 
@@ -234,21 +238,21 @@ public final class Redrive implements AutoCloseable {
                 + POLL.multipliedBy(emptyPolls).toSeconds() + " s; check its leaders, then redrive again";
     }
 
-    private Optional<ProducerRecord> copy(ConsumerRecord letter) {
-        if (!header(letter, DeadLetterHeaders.GROUP).equals(queue)) {
+    private Optional<ProducerRecord> copy(ConsumerRecord deadLetter) {
+        if (!header(deadLetter, DeadLetterHeaders.GROUP).equals(queue)) {
             return Optional.empty();
         }
-        String partition = header(letter, DeadLetterHeaders.PARTITION);
-        String offset = header(letter, DeadLetterHeaders.OFFSET);
+        String partition = header(deadLetter, DeadLetterHeaders.PARTITION);
+        String offset = header(deadLetter, DeadLetterHeaders.OFFSET);
         TopicPartition source = sources.stream()
-                .filter(known -> known.topic().equals(header(letter, DeadLetterHeaders.TOPIC))
+                .filter(known -> known.topic().equals(header(deadLetter, DeadLetterHeaders.TOPIC))
                         && Integer.toString(known.partition()).equals(partition))
                 .findFirst()
                 .orElse(null);
         if (source == null || !offset.matches("[0-9]{1,18}")) {
-            return skip(letter, "it names no partition that the queue reads");
+            return skip(deadLetter, "it names no partition that the queue reads");
         }
-        return content(letter, source, Long.parseLong(offset))
+        return content(deadLetter, source, Long.parseLong(offset))
                 .map(content -> new ProducerRecord(
                         source.topic(),
                         source.partition(),
@@ -262,46 +266,47 @@ public final class Redrive implements AutoCloseable {
     }
 
     /** The letter's copy, or else its original. */
-    private Optional<ConsumerRecord> content(ConsumerRecord letter, TopicPartition source, long offset) {
-        boolean copied = letter.key() != null || letter.value() != null;
+    private Optional<ConsumerRecord> content(ConsumerRecord deadLetter, TopicPartition source, long offset) {
+        boolean copied = deadLetter.key() != null || deadLetter.value() != null;
         // Without a timestamp header, the broker may not have seen whether the record is transactional.
-        boolean mayBeAborted = !header(letter, DeadLetterHeaders.TRANSACTIONAL).isEmpty()
-                || (!copied && header(letter, DeadLetterHeaders.TIMESTAMP).isEmpty());
+        boolean mayBeAborted = !header(deadLetter, DeadLetterHeaders.TRANSACTIONAL)
+                        .isEmpty()
+                || (!copied && header(deadLetter, DeadLetterHeaders.TIMESTAMP).isEmpty());
         if (copied && !mayBeAborted) {
-            return Optional.of(letter);
+            return Optional.of(deadLetter);
         }
         ConsumerRecord record = original(originals, source, offset);
-        if (record != null && (copied ? isCopiedBy(record, letter) : isNamedBy(record, letter))) {
+        if (record != null && (copied ? isCopiedBy(record, deadLetter) : isNamedBy(record, deadLetter))) {
             return mayBeAborted && !isCommitted(source, offset)
-                    ? skip(letter, "its transaction was aborted")
+                    ? skip(deadLetter, "its transaction was aborted")
                     : Optional.of(record);
         }
         if (!copied) {
-            return skip(letter, "it holds no copy, and the record is no longer in " + source);
+            return skip(deadLetter, "it holds no copy, and the record is no longer in " + source);
         }
         return allowsUnverified
-                ? Optional.of(letter)
+                ? Optional.of(deadLetter)
                 : skip(
-                        letter,
+                        deadLetter,
                         "the record is no longer in " + source
                                 + ", so its transaction may have been aborted; add --allow-unverified to return the copy");
     }
 
-    private static boolean isCopiedBy(ConsumerRecord record, ConsumerRecord letter) {
-        return Arrays.equals(record.key(), letter.key()) && Arrays.equals(record.value(), letter.value());
+    private static boolean isCopiedBy(ConsumerRecord record, ConsumerRecord deadLetter) {
+        return Arrays.equals(record.key(), deadLetter.key()) && Arrays.equals(record.value(), deadLetter.value());
     }
 
     /** Offsets can be reused. A letter has no timestamp header if it came from Kafka, or if the broker could not read the record. */
-    private static boolean isNamedBy(ConsumerRecord record, ConsumerRecord letter) {
-        String timestamp = header(letter, DeadLetterHeaders.TIMESTAMP);
+    private static boolean isNamedBy(ConsumerRecord record, ConsumerRecord deadLetter) {
+        String timestamp = header(deadLetter, DeadLetterHeaders.TIMESTAMP);
         return timestamp.isEmpty()
-                ? record.timestampMs() <= letter.timestampMs()
+                ? record.timestampMs() <= deadLetter.timestampMs()
                 : timestamp.equals(Long.toString(record.timestampMs()));
     }
 
-    private <T> Optional<T> skip(ConsumerRecord letter, String why) {
+    private <T> Optional<T> skip(ConsumerRecord deadLetter, String why) {
         skipped++;
-        warnings.accept("cannot return offset " + letter.offset() + " of " + letter.partition() + ": " + why);
+        warnings.accept("cannot return offset " + deadLetter.offset() + " of " + deadLetter.partition() + ": " + why);
         return Optional.empty();
     }
 
@@ -357,6 +362,6 @@ public final class Redrive implements AutoCloseable {
         compressing.close();
         originals.close();
         committed.close();
-        letters.close();
+        deadLetters.close();
     }
 }

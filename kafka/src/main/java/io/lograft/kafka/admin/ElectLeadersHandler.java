@@ -66,14 +66,14 @@ final class ElectLeadersHandler implements KafkaHandler<ElectLeadersRequestData>
                         .setTopic(name)
                         .setPartitions(IntStream.range(
                                         0, image.topic(name).partitions().size())
-                                .filter(index -> obstacle(image, name, index, unclean) == Errors.NONE)
+                                .filter(index -> blocker(image, name, index, unclean) == Errors.NONE)
                                 .boxed()
                                 .toList()))
                 .toList();
     }
 
     /** Why there is nothing to elect; {@code NONE} if there is. */
-    private static Errors obstacle(ClusterImage image, String name, int index, boolean unclean) {
+    private static Errors blocker(ClusterImage image, String name, int index, boolean unclean) {
         TopicRef.Partition found = TopicRef.named(name).find(image, index);
         if (found == null) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
@@ -87,12 +87,12 @@ final class ElectLeadersHandler implements KafkaHandler<ElectLeadersRequestData>
 
     private static CompletableFuture<ReplicaElectionResult> elect(
             TopicPartitions topic, ClusterImage before, boolean unclean, KafkaRequest request) {
-        IntFunction<Errors> obstacle = index -> obstacle(before, topic.topic(), index, unclean);
+        IntFunction<Errors> blocker = index -> blocker(before, topic.topic(), index, unclean);
         List<Integer> needed = topic.partitions().stream()
-                .filter(index -> obstacle.apply(index) == Errors.NONE)
+                .filter(index -> blocker.apply(index) == Errors.NONE)
                 .toList();
         if (needed.isEmpty()) {
-            return CompletableFuture.completedFuture(result(topic, obstacle, request));
+            return CompletableFuture.completedFuture(result(topic, blocker, request));
         }
         ElectLeadersRequest call = ElectLeadersRequest.newBuilder()
                 .setTopic(topic.topic())
@@ -109,11 +109,11 @@ final class ElectLeadersHandler implements KafkaHandler<ElectLeadersRequestData>
                             : unavailable;
                     return result(
                             topic,
-                            index -> obstacle.apply(index) == Errors.NONE
-                                            && obstacle(request.image(), topic.topic(), index, unclean)
+                            index -> blocker.apply(index) == Errors.NONE
+                                            && blocker(request.image(), topic.topic(), index, unclean)
                                                     != Errors.ELECTION_NOT_NEEDED
                                     ? failure
-                                    : obstacle.apply(index),
+                                    : blocker.apply(index),
                             request);
                 });
     }

@@ -140,21 +140,21 @@ final class FetchCall {
         advance();
     }
 
-    private long roomBytes() {
+    private long spaceBytes() {
         return starved ? 0 : Math.min(maxBytes - bytes, memoryBytesMax - heldBytes) - promisedBytes;
     }
 
     private void startReads() {
         Set<SessionPartition> unread = session.unread();
-        while (!unread.isEmpty() && roomBytes() > 0) {
+        while (!unread.isEmpty() && spaceBytes() > 0) {
             SessionPartition next = unread.iterator().next();
-            long share = Math.max(Math.max(READ_BYTES_MIN, next.neededBytes), roomBytes() / unread.size());
+            long share = Math.max(Math.max(READ_BYTES_MIN, next.neededBytes), spaceBytes() / unread.size());
             long wanted = Math.min(share, (long) next.wanted.partitionMaxBytes() - result.part(next).bytes);
-            if (wanted > roomBytes() && reads > 0) {
+            if (wanted > spaceBytes() && reads > 0) {
                 return;
             }
             unread.remove(next);
-            int allowance = (int) Math.max(0, Math.min(wanted, roomBytes()));
+            int allowance = (int) Math.max(0, Math.min(wanted, spaceBytes()));
             if (bytes == 0 && reads == 0 && next.needsOwnRead(allowance)) {
                 readAlone(next);
                 return;

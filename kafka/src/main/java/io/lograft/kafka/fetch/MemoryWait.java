@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A session's place in the queue for response memory. It outlasts a request that reaches its maximum wait, because a large batch would
- * starve if each request queued anew. Owned by the connection's loop.
+ * starve if each request queued again. Owned by the connection's loop.
  */
 final class MemoryWait {
     /** How long memory that is granted between two requests is kept for the next one. */

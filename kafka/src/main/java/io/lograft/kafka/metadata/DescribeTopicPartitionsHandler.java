@@ -45,9 +45,9 @@ final class DescribeTopicPartitionsHandler implements KafkaHandler<DescribeTopic
                     .filter(name -> MetadataAccess.mayDescribe(request, name))
                     .forEach(names::add);
         }
-        int room = Math.max(1, Math.min(PAGE_PARTITIONS_MAX, message.responsePartitionLimit()));
+        int space = Math.max(1, Math.min(PAGE_PARTITIONS_MAX, message.responsePartitionLimit()));
         for (String name : names.tailSet(cursor.topicName())) {
-            if (room == 0) {
+            if (space == 0) {
                 return continueAt(response, name, 0);
             }
             Errors error = MetadataAccess.topicError(request, image, name);
@@ -67,7 +67,7 @@ final class DescribeTopicPartitionsHandler implements KafkaHandler<DescribeTopic
             for (int index = name.equals(cursor.topicName()) ? cursor.partitionIndex() : 0;
                     index < topic.partitions().size();
                     index++) {
-                if (room-- == 0) {
+                if (space-- == 0) {
                     return continueAt(response, name, index);
                 }
                 described.partitions().add(describe(index, topic.partition(index), image));

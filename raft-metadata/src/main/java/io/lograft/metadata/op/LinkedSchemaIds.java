@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps a cluster's new schema IDs far above those of the registries that its links copy. Mirrored records can carry an ID before its schema is
- * copied, and the source goes on assigning IDs. Pure.
+ * copied, and the source continues assigning IDs. Pure.
  */
 @NullMarked
 public final class LinkedSchemaIds {

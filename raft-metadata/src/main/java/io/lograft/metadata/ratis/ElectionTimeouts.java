@@ -130,7 +130,7 @@ final class ElectionTimeouts implements DivisionProperties {
         return TimeDuration.valueOf(ms, TimeUnit.MILLISECONDS);
     }
 
-    /** Also how long a leader goes on without responses from a majority. */
+    /** Also how long a leader continues without responses from a majority. */
     @Override
     public TimeDuration maxRpcTimeout() {
         int ms = currentMs();

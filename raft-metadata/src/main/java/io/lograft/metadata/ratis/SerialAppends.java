@@ -37,7 +37,7 @@ final class SerialAppends {
     /** Less than the silence after which {@link PeerConnections} reconnects. */
     private static final long SNAPSHOT_WAIT_MS = 1_500;
 
-    private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+    private final Semaphore space = new Semaphore(WAITING_BYTES_MAX);
     private final AtomicReference<CompletableFuture<?>> lastTurn =
             new AtomicReference<>(CompletableFuture.completedFuture(true));
 
@@ -72,7 +72,7 @@ final class SerialAppends {
         int bytes = Math.max(REQUEST_BYTES_MIN, request.getSerializedSize());
         // A refusal closes the stream and loses its replies, so a queue that stayed full would never acknowledge
         // anything.
-        boolean refused = (draining && !isIdle()) || !room.tryAcquire(bytes);
+        boolean refused = (draining && !isIdle()) || !space.tryAcquire(bytes);
         draining = refused;
         if (refused) {
             throw new IOException("too many appends are waiting for the Raft log; check the disk of metadata.dir");
@@ -80,7 +80,7 @@ final class SerialAppends {
         CompletableFuture<CompletableFuture<?>> previous = new CompletableFuture<>();
         var reply = previous.thenCompose(turn -> turn)
                 .thenCompose(done -> append(server, request))
-                .whenComplete((result, failure) -> room.release(bytes));
+                .whenComplete((result, failure) -> space.release(bytes));
         previous.complete(lastTurn.getAndSet(reply.handle((result, failure) -> true)));
         return reply;
     }

@@ -4,20 +4,21 @@ import io.lograft.base.Clock;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Severity;
 import io.lograft.features.api.monitoring.HealthCheck;
-import io.lograft.server.security.SecurityFigures;
+import io.lograft.server.security.SecurityStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Certificates that expire, and TLS files that the node could not load. */
-public record CertificateProblems(int broker, Supplier<SecurityFigures> figures, Clock clock) implements HealthCheck {
+public record CertificateProblems(int broker, Supplier<SecurityStatus> measurements, Clock clock)
+        implements HealthCheck {
     /** As in the alert LograftCertificateExpiring. */
     private static final Duration NOTICE = Duration.ofDays(14);
 
     @Override
     public Stream<Finding> look() {
-        SecurityFigures now = figures.get();
+        SecurityStatus now = measurements.get();
         Finding unusable = new Finding(
                 Severity.DEGRADED,
                 "certificate-reload-failed",

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 public final class GroupProblems implements HealthCheck {
 
     private final int broker;
-    private final Supplier<GroupFigures> figures;
+    private final Supplier<GroupFigures> measurements;
 
-    public GroupProblems(int broker, Supplier<GroupFigures> figures) {
+    public GroupProblems(int broker, Supplier<GroupFigures> measurements) {
         this.broker = broker;
-        this.figures = figures;
+        this.measurements = measurements;
     }
 
     @Override
     public Stream<Finding> look() {
-        GroupFigures now = figures.get();
+        GroupFigures now = measurements.get();
         List<Finding> found = new ArrayList<>();
         for (GroupFigures.Lag lag : now.lags()) {
             if (lag.deleted() > 0) {

@@ -72,11 +72,11 @@ final class FrameReceiver {
      */
     ByteBuf nextBuffer() {
         lent = null;
-        int bytes = hasRoom() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
+        int bytes = hasSpace() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
         if (slackBytes > 0) {
             return allocator.ioBuffer(Math.max(TLS_RECORD_BYTES, bytes));
         }
-        if (!hasRoom() || !holdsMemory()) {
+        if (!hasSpace() || !holdsMemory()) {
             return allocator.ioBuffer(bytes);
         }
         if (received.writableBytes() < bytes) {
@@ -91,7 +91,7 @@ final class FrameReceiver {
     }
 
     /** Whether the socket may be read. */
-    boolean hasRoom() {
+    boolean hasSpace() {
         return received.readableBytes() < coveredBytes();
     }
 

@@ -90,7 +90,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
         if (draining && reading && !requests.hasWaitingFrame()) {
             fail(ErrorCode.NONE, "the client closed it");
         }
-        channel.config().setAutoRead(requests.hasRoom());
+        channel.config().setAutoRead(requests.hasSpace());
         watch();
     }
 

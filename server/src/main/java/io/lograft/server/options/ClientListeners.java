@@ -75,13 +75,15 @@ record ClientListeners(List<KafkaListener> bound, List<KafkaListener> advertised
         return bound.stream()
                 .filter(listener -> !listener.equals(defaultBound().orElseThrow()))
                 .map(listener -> {
-                    KafkaListener told = find(advertised, listener.name()).orElse(listener);
+                    KafkaListener reported = find(advertised, listener.name()).orElse(listener);
                     return new NamedListener(
                             listener.name(),
                             new Address(listener.host().isEmpty() ? bindHost : listener.host(), listener.port()),
                             new Address(
-                                    told.host().isEmpty() || told.isWildcard() ? advertisedHost : told.host(),
-                                    told.port()));
+                                    reported.host().isEmpty() || reported.isWildcard()
+                                            ? advertisedHost
+                                            : reported.host(),
+                                    reported.port()));
                 })
                 .toList();
     }

@@ -84,8 +84,8 @@ public final class AuditLog implements Audit, LoginAudit {
         this.clock = clock;
     }
 
-    SecurityFigures.Events events() {
-        return new SecurityFigures.Events(logins.sum(), failedLogins.sum(), denials.sum(), writer.dropped());
+    SecurityStatus.Events events() {
+        return new SecurityStatus.Events(logins.sum(), failedLogins.sum(), denials.sum(), writer.dropped());
     }
 
     @Override
@@ -130,7 +130,7 @@ public final class AuditLog implements Audit, LoginAudit {
         if (repeats.usedNs(event, nowNs) > 0) {
             return true;
         }
-        if (repeats.hasRoomFor(event, nowNs)) {
+        if (repeats.hasSpaceFor(event, nowNs)) {
             repeats.take(event, REPEAT_NS, nowNs);
         }
         return false;

@@ -124,8 +124,8 @@ public final class NodeSecurity {
         certificates.start();
     }
 
-    public SecurityFigures figures() {
-        return new SecurityFigures(
+    public SecurityStatus measurements() {
+        return new SecurityStatus(
                 earliest(material -> Certificates.expiry(material.chain().get(0))),
                 earliest(KeyMaterial::issuersExpiry),
                 certificates.isStale(),

@@ -101,7 +101,7 @@ public final class PortTls {
         } else {
             engine.setWantClientAuth(callers.logins().clientAuth() == PortLogins.ClientAuth.REQUESTED);
         }
-        // Kafka's clients offer no protocol. An empty choice goes on without one.
+        // Kafka's clients offer no protocol. An empty choice continues without one.
         engine.setHandshakeApplicationProtocolSelector(
                 (own, offered) -> kind != Kind.HTTP && offered.contains(GRPC) ? GRPC : "");
         AtomicBoolean begun = new AtomicBoolean();

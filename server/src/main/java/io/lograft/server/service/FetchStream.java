@@ -257,7 +257,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     }
 
     private boolean canRead() {
-        return !closed && waiting == null && !turns.isEmpty() && window.hasRoom();
+        return !closed && waiting == null && !turns.isEmpty() && window.hasSpace();
     }
 
     /** Asks for a turn to read more. */

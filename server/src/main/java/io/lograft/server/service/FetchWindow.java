@@ -25,7 +25,7 @@ final class FetchWindow {
         }
     }
 
-    boolean hasRoom() {
+    boolean hasSpace() {
         synchronized (lock) {
             return heldBytes < sizeBytes;
         }

@@ -16,7 +16,7 @@ import io.lograft.diagnostics.health.Severity;
 import io.lograft.metadata.image.TestImages;
 import io.lograft.proto.v1.BrokerProblem;
 import io.lograft.server.lag.GroupFigures;
-import io.lograft.server.security.SecurityFigures;
+import io.lograft.server.security.SecurityStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,9 +83,7 @@ final class NodeProblemsTest {
     void certificatesAreJudgedByTheirDatesAndTheirFiles() {
         Instant now = Instant.ofEpochMilli(clock.wallMs());
         problems.add(new CertificateProblems(
-                1,
-                () -> new SecurityFigures(now.plus(Duration.ofDays(13)), now.minusSeconds(1), true, 0, null),
-                clock));
+                1, () -> new SecurityStatus(now.plus(Duration.ofDays(13)), now.minusSeconds(1), true, 0, null), clock));
         assertEquals(
                 List.of(
                         "certificate-expiring HINT",

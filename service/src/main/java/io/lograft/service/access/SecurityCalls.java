@@ -48,12 +48,12 @@ public final class SecurityCalls implements AutoCloseable {
     private final List<Address> nodes;
     private final NettyLoops loops;
     private final GrpcNet net;
-    private final Map<Question, CompletableFuture<?>> answers = new HashMap<>();
+    private final Map<Query, CompletableFuture<?>> answers = new HashMap<>();
     private long clearedNs = System.nanoTime();
     private volatile int answeringNode;
 
     /** {@code authorization} is empty for the login of the connection. */
-    private record Question(String authorization, Object request) {}
+    private record Query(String authorization, Object request) {}
 
     /** Whom a check is about: the sender of the header, or else the principal or the certificate that the service names. */
     record Caller(String authorization, String principal, ByteString certificateChain, ByteString forwarderChain) {
@@ -127,7 +127,7 @@ public final class SecurityCalls implements AutoCloseable {
             answers.clear();
             clearedNs = System.nanoTime();
         }
-        return (CompletableFuture<P>) answers.computeIfAbsent(new Question(authorization, request), unused -> {
+        return (CompletableFuture<P>) answers.computeIfAbsent(new Query(authorization, request), unused -> {
             Net caller = authorization.isEmpty() ? net : net.withAuthorization(authorization);
             Attempts<Q, P> attempts = new Attempts<>(caller, type, request, error);
             attempts.send();
@@ -202,7 +202,7 @@ public final class SecurityCalls implements AutoCloseable {
         }
 
         private void fail(LograftException failure) {
-            // Another node would let a caller go on guessing passwords.
+            // Another node would let a caller continue guessing passwords.
             boolean retry = failure.code().retriable() && failure.code() != ErrorCode.THROTTLED;
             if (!retry || ++failures >= Math.max(ATTEMPTS_MIN, nodes.size())) {
                 result.completeExceptionally(failure);

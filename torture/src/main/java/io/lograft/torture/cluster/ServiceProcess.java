@@ -62,7 +62,7 @@ public final class ServiceProcess implements AutoCloseable {
     }
 
     /** Why it is not ready; null if it is. */
-    public @Nullable String obstacle() {
+    public @Nullable String blocker() {
         try {
             NodePage.get(address, security, "/health", 0, HEALTH_LIMIT_MS).textIfOk();
             return null;

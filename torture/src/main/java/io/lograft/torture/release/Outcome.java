@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param notes the violations, or the reason why the step did not run
  */
-record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
+record Outcome(Status status, List<String> notes, Map<String, Long> measurements) {
     enum Status {
         PASSED,
         FAILED,
@@ -73,29 +73,29 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
     }
 
     private static Outcome ofScenario(Step step, JsonObject report) {
-        Map<String, Long> figures = new LinkedHashMap<>();
+        Map<String, Long> measurements = new LinkedHashMap<>();
         if (report.has("history")) {
             JsonObject history = report.getAsJsonObject("history");
             Map<String, Long> anomalies = new LinkedHashMap<>();
             addNumbers(history.getAsJsonObject("anomalies"), anomalies);
-            figures.put(RECORDS, history.get("acknowledged").getAsLong());
-            figures.put(
+            measurements.put(RECORDS, history.get("acknowledged").getAsLong());
+            measurements.put(
                     "records lost", anomalies.getOrDefault("lost-write", 0L) + anomalies.getOrDefault("unseen", 0L));
         }
         List<JsonElement> table = report.getAsJsonArray("table").asList();
         JsonObject all = table.get(table.size() - 1).getAsJsonObject();
         if (all.get("rounds").getAsLong() > 0) {
-            figures.put(ROUNDS, all.get("rounds").getAsLong());
-            figures.put(GAP_P50, all.get("gapP50Ms").getAsLong());
-            figures.put(GAP_WORST, all.get("gapWorstMs").getAsLong());
-            figures.put(FULL_ISR, all.get("fullIsrWorstMs").getAsLong());
+            measurements.put(ROUNDS, all.get("rounds").getAsLong());
+            measurements.put(GAP_P50, all.get("gapP50Ms").getAsLong());
+            measurements.put(GAP_WORST, all.get("gapWorstMs").getAsLong());
+            measurements.put(FULL_ISR, all.get("fullIsrWorstMs").getAsLong());
         }
-        addNumbers(report.getAsJsonObject("figures"), figures);
+        addNumbers(report.getAsJsonObject("figures"), measurements);
         List<String> violations = new ArrayList<>();
         report.getAsJsonArray("violations").forEach(violation -> violations.add(shortened(violation.getAsString())));
-        figures.put(VIOLATIONS, (long) violations.size());
-        boolean passed = step.kind() == Step.Kind.REFERENCE ? figures.containsKey(ROUNDS) : violations.isEmpty();
-        return new Outcome(passed ? Status.PASSED : Status.FAILED, violations, figures);
+        measurements.put(VIOLATIONS, (long) violations.size());
+        boolean passed = step.kind() == Step.Kind.REFERENCE ? measurements.containsKey(ROUNDS) : violations.isEmpty();
+        return new Outcome(passed ? Status.PASSED : Status.FAILED, violations, measurements);
     }
 
     /** A violation may quote a node's log; the step's output keeps all of it. */
@@ -104,14 +104,14 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
     }
 
     private static Outcome ofSimulation(JsonObject report) {
-        Map<String, Long> figures = new LinkedHashMap<>();
+        Map<String, Long> measurements = new LinkedHashMap<>();
         for (String name : List.of("seeds", "countingSeeds", "events")) {
-            figures.put(name, report.get(name).getAsLong());
+            measurements.put(name, report.get(name).getAsLong());
         }
-        addNumbers(report.getAsJsonObject("coverage"), figures);
+        addNumbers(report.getAsJsonObject("coverage"), measurements);
         List<String> violations = violations(report);
-        figures.put(VIOLATIONS, (long) violations.size());
-        return new Outcome(violations.isEmpty() ? Status.PASSED : Status.FAILED, violations, figures);
+        measurements.put(VIOLATIONS, (long) violations.size());
+        return new Outcome(violations.isEmpty() ? Status.PASSED : Status.FAILED, violations, measurements);
     }
 
     private static Outcome ofMaven(int exit, String output) {
@@ -144,10 +144,10 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
                 .toList();
     }
 
-    private static void addNumbers(JsonObject source, Map<String, Long> figures) {
+    private static void addNumbers(JsonObject source, Map<String, Long> measurements) {
         source.asMap().forEach((name, value) -> {
             if (value.isJsonPrimitive()) {
-                figures.put(name, value.getAsLong());
+                measurements.put(name, value.getAsLong());
             }
         });
     }

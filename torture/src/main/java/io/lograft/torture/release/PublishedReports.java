@@ -12,7 +12,7 @@ record PublishedReports(ResultsFile file) implements ReleaseCheck.Listener {
     @Override
     public void onOutcome(Step step, Outcome outcome) throws IOException {
         Map<String, Value> values = new LinkedHashMap<>();
-        outcome.figures().forEach((name, figure) -> values.put(name, Value.of(figure.doubleValue())));
+        outcome.measurements().forEach((name, figure) -> values.put(name, Value.of(figure.doubleValue())));
         if (!values.isEmpty()) {
             file.save(step.name(), Run.here(step.commandLine(), outcome.notes(), values));
         }

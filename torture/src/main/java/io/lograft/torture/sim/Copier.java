@@ -65,13 +65,13 @@ final class Copier implements RecordCallback {
     }
 
     private void poll(TopicView output) {
-        GroupNews news = member.inbox().take();
-        if (news != null && (news.lost() != null || news.failure() != null)) {
+        GroupNews update = member.inbox().take();
+        if (update != null && (update.lost() != null || update.failure() != null)) {
             end();
             return;
         }
-        if (news != null && news.assignment() != null) {
-            assign(news.assignment());
+        if (update != null && update.assignment() != null) {
+            assign(update.assignment());
         }
         List<Long> values = reader.poll();
         if (values.isEmpty()) {

@@ -111,7 +111,7 @@ final class QueueSimulation {
                 history,
                 place -> choices.get(Math.min(2, host.rng().nextInt(10))));
         if (!hasKeyOrder()) {
-            // It waits for no write, so it goes on reading from a leader that is cut off.
+            // It waits for no write, so it continues reading from a leader that is cut off.
             ShareWorker.start(
                     hosts.add("silent-consumer", ClientRelease.KAFKA_4_3),
                     Simulation.NODES,

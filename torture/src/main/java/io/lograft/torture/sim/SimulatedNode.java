@@ -24,7 +24,7 @@ import io.lograft.features.queues.QueuesFeature;
 import io.lograft.features.registry.calls.Registry;
 import io.lograft.features.registry.calls.SchemaResources;
 import io.lograft.features.tiering.backup.TierResources;
-import io.lograft.features.tiering.backup.Tiers;
+import io.lograft.features.tiering.backup.TieredStorage;
 import io.lograft.features.tiering.partition.PartitionStatus;
 import io.lograft.features.tiering.partition.RemoteStorage;
 import io.lograft.metadata.image.BrokerImage;
@@ -285,7 +285,7 @@ final class SimulatedNode {
         return List.of(
                 new QueuesFeature(),
                 new Links(host -> sources, host -> new NoSchemas()),
-                new Tiers(new TierResources(remote, "simulated", url -> cluster.restorable(), () -> {})),
+                new TieredStorage(new TierResources(remote, "simulated", url -> cluster.restorable(), () -> {})),
                 new Registry(SchemaResources.on(platform.loops().planner())));
     }
 

@@ -52,7 +52,7 @@ final class OutcomeTest {
         lossy.verdict(checker.verdict());
 
         assertEquals(Status.PASSED, outcomeOf(step, lossy).status());
-        assertEquals(1, outcomeOf(step, lossy).figures().get("records lost"));
+        assertEquals(1, outcomeOf(step, lossy).measurements().get("records lost"));
         assertEquals(Status.FAILED, outcomeOf(step, new Report("kills")).status());
     }
 

@@ -302,14 +302,14 @@ public final class Lease {
             }
             int next = 0;
             for (LeaseFailure failure : result.getFailuresList()) {
-                int first = tell(receivers, next, failure.getIndex(), Error.getDefaultInstance());
-                next = tell(receivers, first, first + failure.getLength(), failure.getError());
+                int first = report(receivers, next, failure.getIndex(), Error.getDefaultInstance());
+                next = report(receivers, first, first + failure.getLength(), failure.getError());
             }
-            tell(receivers, next, receivers.size(), Error.getDefaultInstance());
+            report(receivers, next, receivers.size(), Error.getDefaultInstance());
         }
 
         /** Returns the index of the next receiver. */
-        private static int tell(List<Consumer<Error>> receivers, int from, int to, Error result) {
+        private static int report(List<Consumer<Error>> receivers, int from, int to, Error result) {
             int next = from;
             while (next < Math.min(to, receivers.size())) {
                 receivers.get(next++).accept(result);

@@ -172,11 +172,11 @@ public final class QueueMember {
     }
 
     private void onNews() {
-        GroupNews news = left ? null : member.inbox().take();
-        if (news != null && news.failure() != null) {
-            onRefused(news.failure());
-        } else if (news != null && news.assignment() != null) {
-            member.settle(news.assignment());
+        GroupNews update = left ? null : member.inbox().take();
+        if (update != null && update.failure() != null) {
+            onRefused(update.failure());
+        } else if (update != null && update.assignment() != null) {
+            member.settle(update.assignment());
             if (!joined) {
                 joined = true;
                 metadata.addListener(events);

@@ -128,16 +128,16 @@ public final class ConsumerHeartbeats {
         if (error != MemberError.NONE) {
             return MemberResult.refused(error, "member '" + id + "' has left, timed out or been replaced; join again");
         }
-        Reconciliation told = group.assignments().of(id).reconciliation();
+        Reconciliation reported = group.assignments().of(id).reconciliation();
         List<TopicIdPartition> owned = request.owned();
-        boolean responseLost = request.epoch() == told.previousEpoch()
+        boolean responseLost = request.epoch() == reported.previousEpoch()
                 && owned != null
-                && told.owned().containsAll(owned);
-        return request.epoch() <= ConsumerHeartbeat.JOIN || request.epoch() == told.epoch() || responseLost
+                && reported.owned().containsAll(owned);
+        return request.epoch() <= ConsumerHeartbeat.JOIN || request.epoch() == reported.epoch() || responseLost
                 ? MemberResult.status(MemberError.NONE)
                 : MemberResult.refused(
                         MemberError.FENCED_MEMBER_EPOCH,
-                        "the member epoch is " + told.epoch() + ", not " + request.epoch()
+                        "the member epoch is " + reported.epoch() + ", not " + request.epoch()
                                 + "; abandon all partitions and join again");
     }
 

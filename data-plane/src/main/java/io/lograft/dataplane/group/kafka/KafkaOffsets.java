@@ -116,12 +116,12 @@ public final class KafkaOffsets {
         if (member.consumerProtocol() && !request.supportsMemberEpochs()) {
             return MemberError.UNSUPPORTED_VERSION;
         }
-        Reconciliation told = group.assignments().of(member.id()).reconciliation();
-        boolean current = request.epoch() == told.epoch()
-                || (request.epoch() < told.epoch()
+        Reconciliation reported = group.assignments().of(member.id()).reconciliation();
+        boolean current = request.epoch() == reported.epoch()
+                || (request.epoch() < reported.epoch()
                         && request.offsets().stream()
                                 .map(GroupOffset::id)
-                                .allMatch(told.ownedAt(request.epoch())::contains));
+                                .allMatch(reported.ownedAt(request.epoch())::contains));
         return current ? MemberError.NONE : stale(member);
     }
 

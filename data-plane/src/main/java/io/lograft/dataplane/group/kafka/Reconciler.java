@@ -35,29 +35,29 @@ final class Reconciler {
     static void reconcile(
             GroupDraft draft, String id, int knownEpoch, @Nullable Collection<TopicIdPartition> reported) {
         Assignment assignment = draft.group().assignments().of(id);
-        Reconciliation told = assignment.reconciliation();
-        if (hasRevoked(told, reported)) {
-            told = told.released();
-            told = told.revoke(told.owned().minus(assignment.target()));
+        Reconciliation received = assignment.reconciliation();
+        if (hasRevoked(received, reported)) {
+            received = received.released();
+            received = received.revoke(received.owned().minus(assignment.target()));
         }
-        if (hasRevoked(told, reported)) {
+        if (hasRevoked(received, reported)) {
             // Epoch 0 means joining, so a member gets 1 even before the group's first targets.
-            told = told.released()
+            received = received.released()
                     .advance(Math.max(1, draft.group().generation()), knownEpoch)
                     .grant(assignment.readable());
         }
-        store(draft, id, told);
+        store(draft, id, received);
     }
 
     /** Also hands over the partitions that the member has revoked or was never told about. */
-    static void store(GroupDraft draft, String id, Reconciliation told) {
+    static void store(GroupDraft draft, String id, Reconciliation received) {
         Assignment assignment = draft.group().assignments().of(id);
-        draft.put(id, assignment.with(told));
-        draft.run(new ReleasePartitions(draft.name(), id, assignment.revoked().minus(told.owned())));
+        draft.put(id, assignment.with(received));
+        draft.run(new ReleasePartitions(draft.name(), id, assignment.revoked().minus(received.owned())));
     }
 
-    private static boolean hasRevoked(Reconciliation told, @Nullable Collection<TopicIdPartition> reported) {
-        return told.revoking().isEmpty()
-                || (reported != null && reported.stream().noneMatch(told.revoking()::contains));
+    private static boolean hasRevoked(Reconciliation received, @Nullable Collection<TopicIdPartition> reported) {
+        return received.revoking().isEmpty()
+                || (reported != null && reported.stream().noneMatch(received.revoking()::contains));
     }
 }

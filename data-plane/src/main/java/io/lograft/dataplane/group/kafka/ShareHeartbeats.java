@@ -102,7 +102,7 @@ public final class ShareHeartbeats {
     }
 
     /** The response to a member that stays. */
-    public static MemberResult<Reconciled> tell(GroupImage group, ShareHeartbeat request) {
+    public static MemberResult<Reconciled> report(GroupImage group, ShareHeartbeat request) {
         MemberResult<Void> checked = check(group, request);
         if (checked.failed()) {
             return checked.withoutValue();

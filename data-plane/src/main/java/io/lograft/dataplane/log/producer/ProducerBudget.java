@@ -110,7 +110,7 @@ public final class ProducerBudget {
      * False while a producer that is new to this table must wait for an eviction. A follower that waits delays all producers of its
      * partition, so it may exceed the bound by a quarter.
      */
-    public boolean hasRoom(ProducerTable table, boolean follower) {
+    public boolean hasSpace(ProducerTable table, boolean follower) {
         return entries.get() < bound(follower) && !(failing && table.isOverfull());
     }
 
@@ -170,8 +170,8 @@ public final class ProducerBudget {
                         .toArray();
                 long used = entries.get();
                 long bound = bound(used >= bound(true));
-                boolean makesRoom = used >= bound && used - ranks.length < bound;
-                if (ranks.length == 0 || (ranks.length <= threshold() / 2 && !makesRoom)) {
+                boolean freesSpace = used >= bound && used - ranks.length < bound;
+                if (ranks.length == 0 || (ranks.length <= threshold() / 2 && !freesSpace)) {
                     break;
                 }
                 evictLowestQuarter(usable, ranks, failed);

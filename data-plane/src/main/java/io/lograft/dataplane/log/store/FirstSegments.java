@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class FirstSegments {
     static final int BATCH_MAX = 256;
 
-    /** Half of a disk's flushers, so that syncs of appends go on. */
+    /** Half of a disk's flushers, so that syncs of appends continue. */
     private static final int PARALLELISM = 4;
 
     private final DiskContext context;
@@ -121,7 +121,7 @@ final class FirstSegments {
             if (failure == null && !context.outcome().isFailed()) {
                 creation.log.opened().accept(Objects.requireNonNull(creation.segment));
             } else {
-                giveUp(creation, failure);
+                abandon(creation, failure);
             }
             creation.resume.run();
         }
@@ -135,7 +135,7 @@ final class FirstSegments {
         }
     }
 
-    private void giveUp(Creation creation, @Nullable IOException failure) {
+    private void abandon(Creation creation, @Nullable IOException failure) {
         NewLog log = creation.log;
         ActiveSegment segment = creation.segment;
         if (segment != null) {

@@ -94,7 +94,7 @@ final class LogAppender {
     }
 
     private boolean lacksRoom(ByteBuffer batches, boolean follower) {
-        return !loops.context().producers().hasRoom(state.producers, follower) && addsProducer(batches);
+        return !loops.context().producers().hasSpace(state.producers, follower) && addsProducer(batches);
     }
 
     private AppendResult noRoom(ErrorCode code) {

@@ -45,7 +45,7 @@ class ProducerBudgetTest {
 
         assertEquals(ENTRIES - 20, full.size());
         assertTrue(healthy.size() > 0);
-        assertTrue(budget.hasRoom(healthy, false));
+        assertTrue(budget.hasSpace(healthy, false));
     }
 
     @Test
@@ -56,7 +56,7 @@ class ProducerBudgetTest {
         budget.enforceNow();
 
         assertEquals(15, healthy.size());
-        assertFalse(budget.hasRoom(healthy, false));
+        assertFalse(budget.hasSpace(healthy, false));
     }
 
     @Test
@@ -66,6 +66,6 @@ class ProducerBudgetTest {
 
         budget.enforceNow();
 
-        assertTrue(budget.hasRoom(healthy, true));
+        assertTrue(budget.hasSpace(healthy, true));
     }
 }

@@ -65,10 +65,10 @@ final class DirectWritesTest {
 
     /** The next sync takes so long that what is appended meanwhile stays queued. */
     private Runnable holdUpSyncs() {
-        Runnable mend = fixture.disk.faults().slowDown(path -> path.toString().endsWith(".log"), 500);
+        Runnable repair = fixture.disk.faults().slowDown(path -> path.toString().endsWith(".log"), 500);
         follow(LARGE);
         fixture.scheduler.runFor(10);
-        return mend;
+        return repair;
     }
 
     private int fileBytes() {

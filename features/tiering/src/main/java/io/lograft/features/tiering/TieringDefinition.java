@@ -10,7 +10,7 @@ import io.lograft.features.api.option.OptionSection;
 import io.lograft.features.api.option.Options;
 import io.lograft.features.tiering.backup.TierMetrics;
 import io.lograft.features.tiering.backup.TierResources;
-import io.lograft.features.tiering.backup.Tiers;
+import io.lograft.features.tiering.backup.TieredStorage;
 import io.lograft.features.tiering.partition.RemoteSettings;
 import io.lograft.features.tiering.partition.RemoteStorage;
 import io.lograft.features.tiering.store.StoreUrl;
@@ -57,7 +57,7 @@ public final class TieringDefinition implements FeatureDefinition {
                 options.get(TierOptions.SCRUB_INTERVAL));
         RemoteStorage storage =
                 new RemoteStorage(url.map(stores::open).orElse(null), settings, uploaders, readers, node.rng());
-        return new Tiers(
+        return new TieredStorage(
                 new TierResources(storage, url.map(StoreUrl::toString).orElse(""), stores::openToRestore, () -> {
                     // Running requests are abandoned, as in a crash.
                     uploaders.closeWithin(0);

@@ -128,7 +128,7 @@ public final class Pipeline implements AutoCloseable {
             service.start(command);
         }
         for (ServiceProcess service : services) {
-            bench.await().until(service.url() + " is ready", LIMIT_MS, service::obstacle);
+            bench.await().until(service.url() + " is ready", LIMIT_MS, service::blocker);
         }
     }
 

@@ -122,7 +122,7 @@ public final class CheckedQueue implements AutoCloseable {
                         new String(record.key(), UTF_8)))
                 .toList();
         List<QueueHistory.Place> dead = read(DEAD).stream()
-                .map(letter -> QueueHistory.named(letter.headers()))
+                .map(deadLetter -> QueueHistory.named(deadLetter.headers()))
                 .toList();
         report.figure("records in the queue", jobs.size());
         report.figure("deliveries", load.history().deliveries());

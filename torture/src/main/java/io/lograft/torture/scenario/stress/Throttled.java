@@ -37,9 +37,9 @@ public final class Throttled implements BenchScenario {
 
     @Override
     public Closeable ground(Stage stage) throws IOException {
-        String obstacle = ControlGroup.obstacle();
-        if (obstacle != null) {
-            throw new UnsupportedMachineException("the scenario cannot be performed here: " + obstacle);
+        String blocker = ControlGroup.obstacle();
+        if (blocker != null) {
+            throw new UnsupportedMachineException("the scenario cannot be performed here: " + blocker);
         }
         return new CpuQuotas();
     }

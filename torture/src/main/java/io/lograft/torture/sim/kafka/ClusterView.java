@@ -90,10 +90,10 @@ final class ClusterView {
         refresh();
     }
 
-    private void update(Route told) {
+    private void update(Route reported) {
         routes.merge(
-                told.name(),
-                told,
+                reported.name(),
+                reported,
                 (known, next) -> known.topicId().equals(next.topicId()) && next.leaderEpoch() < known.leaderEpoch()
                         ? known
                         : next);

@@ -90,12 +90,12 @@ final class FetchChecks {
     private void checkServed(Wanted wanted, @Nullable PartitionData data) {
         TopicPartition name = wanted.route().name();
         LogFacts.Bounds had = wanted.bounds();
-        LogFacts.Bounds told = reported.get(name);
+        LogFacts.Bounds received = reported.get(name);
         boolean owed = had != null
                 && (data == null || !isServed(data))
-                && (told == null
-                        || told.highWatermark() < had.highWatermark()
-                        || told.logStartOffset() < had.logStartOffset()
+                && (received == null
+                        || received.highWatermark() < had.highWatermark()
+                        || received.logStartOffset() < had.logStartOffset()
                         || hasBatches(wanted, had));
         if (!owed) {
             omissions.remove(name);
@@ -103,7 +103,7 @@ final class FetchChecks {
             throw host.violated(
                     "FetchHidesNothing",
                     OMISSIONS_MAX + " responses had no records for " + wanted + ", and the last bounds in them were "
-                            + told);
+                            + received);
         }
     }
 

@@ -41,7 +41,7 @@ public final class ShareWorker {
         this.choice = choice;
     }
 
-    /** Starts a session with each broker. For {@code RENEW} it sends nothing, and goes on fetching while the lock expires. */
+    /** Starts a session with each broker. For {@code RENEW} it sends nothing, and continues fetching while the lock expires. */
     public static void start(
             ClientHost host,
             int brokers,

@@ -23,7 +23,7 @@ final class FetchBudget {
         streams--;
     }
 
-    boolean hasRoom() {
+    boolean hasSpace() {
         return heldBytes < pool.limitBytes() / 4 && pool.usedBytes() < pool.limitBytes();
     }
 

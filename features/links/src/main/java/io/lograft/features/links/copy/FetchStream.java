@@ -47,7 +47,7 @@ final class FetchStream {
         List<PartitionCopy.Attempt> ready = partitions.stream()
                 .filter(partition -> partition.isReady(budget.partitionBytes()))
                 .toList();
-        long pauseMs = Math.max(link.throttleMs(), ready.isEmpty() || !budget.hasRoom() ? 1 : 0);
+        long pauseMs = Math.max(link.throttleMs(), ready.isEmpty() || !budget.hasSpace() ? 1 : 0);
         if (pauseMs > 0) {
             cluster.loop().schedule(Math.min(Math.max(pauseMs, 2), WAIT_MS), this::fetch);
             return;

@@ -38,7 +38,7 @@ final class LinkFetcher {
 
     private final LocalCluster cluster;
     private final FetchBudget budget;
-    private final Notes notes;
+    private final NoteWriter notes;
     private final Map<TopicIdPartition, PartitionCopy> partitions = new TreeMap<>();
     private final Map<Address, FetchStream> streams = new HashMap<>();
     private final Map<TopicId, Long> tombstoneRetentions = new HashMap<>();
@@ -59,7 +59,7 @@ final class LinkFetcher {
         this.budget = budget;
         this.stored = stored;
         this.throttledUntilMs = cluster.nowMs();
-        this.notes = new Notes(cluster, name());
+        this.notes = new NoteWriter(cluster, name());
     }
 
     String name() {
@@ -74,7 +74,7 @@ final class LinkFetcher {
         return !closed && !stored.getLink().getPaused();
     }
 
-    Notes notes() {
+    NoteWriter notes() {
         return notes;
     }
 

@@ -41,29 +41,29 @@ public final class LinkMetrics {
             List.of(LAG_RECORDS, LAG_SECONDS, BYTES, STOPPED, PROBLEMS, MISSED, PAUSED));
 
     private final MetricSink sink;
-    private final Supplier<List<LinkFigures>> links;
+    private final Supplier<List<LinkSample>> links;
 
-    LinkMetrics(MetricSink sink, Supplier<List<LinkFigures>> links) {
+    LinkMetrics(MetricSink sink, Supplier<List<LinkSample>> links) {
         this.sink = sink;
         this.links = links;
     }
 
     void bind() {
         bind(PAUSED, link -> link.paused() ? 1 : 0);
-        bind(STOPPED, LinkFigures::stoppedPartitions);
+        bind(STOPPED, LinkSample::stoppedPartitions);
         bind(PROBLEMS, link -> link.problems().size());
-        bind(MISSED, LinkFigures::missedOffsets);
-        bind(BYTES, LinkFigures::copiedBytes);
-        bindLag(LAG_RECORDS, LinkFigures.Lag::records, lag -> lag.records() > 0 || !lag.unknown());
+        bind(MISSED, LinkSample::missedOffsets);
+        bind(BYTES, LinkSample::copiedBytes);
+        bindLag(LAG_RECORDS, LinkSample.Lag::records, lag -> lag.records() > 0 || !lag.unknown());
         bindLag(LAG_SECONDS, lag -> lag.ms() / 1e3, lag -> true);
     }
 
-    private void bind(MetricDefinition metric, ToDoubleFunction<LinkFigures> value) {
+    private void bind(MetricDefinition metric, ToDoubleFunction<LinkSample> value) {
         sink.bindAll(metric, into -> links.get().forEach(link -> into.value(value.applyAsDouble(link), link.link())));
     }
 
     private void bindLag(
-            MetricDefinition metric, ToDoubleFunction<LinkFigures.Lag> value, Predicate<LinkFigures.Lag> shown) {
+            MetricDefinition metric, ToDoubleFunction<LinkSample.Lag> value, Predicate<LinkSample.Lag> shown) {
         sink.bindAll(
                 metric,
                 into -> links.get()

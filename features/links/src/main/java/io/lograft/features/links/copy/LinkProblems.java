@@ -15,18 +15,18 @@ public final class LinkProblems implements HealthCheck {
     /** As in the alert LograftLinkBehind. */
     private static final long BEHIND_MS_MAX = 60_000;
 
-    private final Supplier<List<LinkFigures>> figures;
+    private final Supplier<List<LinkSample>> measurements;
     private final RecentGrowth<String> misses;
 
-    public LinkProblems(Supplier<List<LinkFigures>> figures, Clock clock) {
-        this.figures = figures;
+    public LinkProblems(Supplier<List<LinkSample>> measurements, Clock clock) {
+        this.measurements = measurements;
         this.misses = new RecentGrowth<>(clock, true);
     }
 
     @Override
     public Stream<Finding> look() {
         List<Finding> found = new ArrayList<>();
-        for (LinkFigures link : figures.get()) {
+        for (LinkSample link : measurements.get()) {
             long missed = misses.note(link.link(), link.missedOffsets());
             if (missed > 0) {
                 found.add(finding(
@@ -52,7 +52,7 @@ public final class LinkProblems implements HealthCheck {
         return found.stream();
     }
 
-    private static Finding finding(LinkFigures link, String kind, String what) {
+    private static Finding finding(LinkSample link, String kind, String what) {
         return Finding.ofFeature(
                 Severity.DEGRADED, kind, "link '" + link.link() + "' " + what, "lograft link status " + link.link());
     }

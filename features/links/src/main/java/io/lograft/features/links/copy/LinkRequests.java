@@ -56,7 +56,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
                                     : createTopics(request.getLink().getName(), warnings::add))
                             .thenApply(done -> CreateLinkResponse.newBuilder()
                                     .addAllWarnings(warnings.stream()
-                                            .limit(Coordinator.PROBLEMS_MAX)
+                                            .limit(LinkCoordinator.PROBLEMS_MAX)
                                             .toList())
                                     .build());
                 });
@@ -66,7 +66,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
     private CompletableFuture<Void> createTopics(String name, Consumer<String> problems) {
         CompletableFuture<Void> created = LoopFutures.reporting(problem -> {}, () -> {
             LinkFetcher link = links.require(name);
-            return link.isRunning() ? Coordinator.followTopics(cluster, link, problems) : LoopFutures.done();
+            return link.isRunning() ? LinkCoordinator.followTopics(cluster, link, problems) : LoopFutures.done();
         });
         LoopFutures.detach(cluster.loop(), created);
         return CompletableFuture.anyOf(cluster.pause(TOPICS_WAIT_MS), created).thenRun(() -> {});

@@ -72,8 +72,9 @@ public final class Links implements Feature {
         host.requests().filterCopiedOffsets(offsets);
         host.requests().addTopicSettings(Origin::settings);
         servePeers(host.nodePort(), links, offsets);
-        new LinkMetrics(host.monitoring().metrics(), links::figures).bind();
-        host.monitoring().watch(new LinkProblems(links::figures, cluster.loop().clock()));
+        new LinkMetrics(host.monitoring().metrics(), links::measurements).bind();
+        host.monitoring()
+                .watch(new LinkProblems(links::measurements, cluster.loop().clock()));
         cluster.view()
                 .watch(
                         delta -> {

@@ -165,7 +165,7 @@ final class Promotion {
         for (String name : names) {
             Source.Topic topic = source.topics().get(name);
             if (topic == null) {
-                throw LinkChanges.refused("topic '" + name + "' " + Coordinator.missing(link.name(), name));
+                throw LinkChanges.refused("topic '" + name + "' " + LinkCoordinator.missing(link.name(), name));
             }
             if (topic.led().size() < topic.partitions()) {
                 throw LinkChanges.refused("a partition of topic '" + name + "' has no leader at the source");
@@ -184,7 +184,7 @@ final class Promotion {
                 .thenCompose(found -> {
                     reportOmissions(
                             found.topics().keySet().stream().filter(wanted).toList());
-                    return new TopicFollower(cluster, link.source(), link.name())
+                    return new TopicSync(cluster, link.source(), link.name())
                             .follow(
                                     found.topics().values().stream()
                                             .filter(topic -> names.contains(topic.name()))
@@ -192,10 +192,10 @@ final class Promotion {
                                     problems::add);
                 })
                 .thenCompose(nothing -> problems.isEmpty()
-                        ? Coordinator.followAcls(cluster, link)
+                        ? LinkCoordinator.followAcls(cluster, link)
                         : CompletableFuture.failedFuture(LinkChanges.refused(problems.get(0))))
                 .thenCompose(nothing ->
-                        Coordinator.followSchemas(cluster, link, schemas).thenRun(() -> {}));
+                        LinkCoordinator.followSchemas(cluster, link, schemas).thenRun(() -> {}));
     }
 
     /** {@code covered} are the source's topics that the request's pattern matches. */
@@ -293,7 +293,7 @@ final class Promotion {
         return cluster.change(LinkChange.newBuilder().setName(link.name()).setPromote(promotions))
                 .thenCompose(committed -> Progress.gather(cluster, link.name()))
                 .thenApply(known -> response.addAllWarnings(warnings.stream()
-                                .limit(Coordinator.PROBLEMS_MAX)
+                                .limit(LinkCoordinator.PROBLEMS_MAX)
                                 .toList())
                         .build());
     }

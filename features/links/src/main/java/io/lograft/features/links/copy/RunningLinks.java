@@ -11,9 +11,9 @@ import java.util.TreeMap;
 
 /** The links that this broker runs, as its metadata has them. */
 final class RunningLinks {
-    private static final long FIGURES_INTERVAL_MS = 1_000;
+    private static final long SAMPLE_INTERVAL_MS = 1_000;
 
-    private record Running(LinkFetcher fetcher, Coordinator coordinator) {
+    private record Running(LinkFetcher fetcher, LinkCoordinator coordinator) {
         void close() {
             coordinator.close();
             fetcher.close();
@@ -26,7 +26,7 @@ final class RunningLinks {
     private ClusterImage applied = ClusterImage.EMPTY;
     private boolean sampling;
     private boolean closed;
-    private volatile List<LinkFigures> figures = List.of();
+    private volatile List<LinkSample> measurements = List.of();
 
     RunningLinks(LocalCluster cluster) {
         this.cluster = cluster;
@@ -38,8 +38,8 @@ final class RunningLinks {
     }
 
     /** From any thread. */
-    List<LinkFigures> figures() {
-        return figures;
+    List<LinkSample> measurements() {
+        return measurements;
     }
 
     /** Takes the newest metadata. */
@@ -60,7 +60,7 @@ final class RunningLinks {
                 .byName()
                 .forEach((name, stored) -> links.computeIfAbsent(name, absent -> {
                             LinkFetcher fetcher = new LinkFetcher(cluster, budget, stored);
-                            return new Running(fetcher, new Coordinator(cluster, fetcher));
+                            return new Running(fetcher, new LinkCoordinator(cluster, fetcher));
                         })
                         .fetcher()
                         .apply(image));
@@ -70,12 +70,12 @@ final class RunningLinks {
     }
 
     private void sample() {
-        figures = links.values().stream()
-                .map(link -> LinkFigures.of(link.fetcher(), link.coordinator()))
+        measurements = links.values().stream()
+                .map(link -> LinkSample.of(link.fetcher(), link.coordinator()))
                 .toList();
         sampling = !links.isEmpty();
         if (sampling) {
-            cluster.loop().schedule(FIGURES_INTERVAL_MS, this::sample);
+            cluster.loop().schedule(SAMPLE_INTERVAL_MS, this::sample);
         }
     }
 

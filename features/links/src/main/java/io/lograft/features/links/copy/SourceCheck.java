@@ -128,7 +128,7 @@ final class SourceCheck {
     }
 
     private CompletableFuture<?> checkTopic(Source.Topic topic, Source.@Nullable Settings settings) {
-        SourceTopic copy = TopicFollower.copyOf(topic, settings);
+        SourceTopic copy = TopicSync.copyOf(topic, settings);
         Source.Settings known = Objects.requireNonNull(settings);
         known.explicit()
                 .forEach(name -> MirroredSettings.problem(name, known.values().getOrDefault(name, ""))
@@ -144,7 +144,7 @@ final class SourceCheck {
         }
         TopicImage local = cluster.image().topic(topic.name());
         if (local != null) {
-            return new TopicFollower(cluster, source, "").originOf(topic, local).thenAccept(origin -> {
+            return new TopicSync(cluster, source, "").originOf(topic, local).thenAccept(origin -> {
                 if (origin.isEmpty()) {
                     throw LinkChanges.refused("a topic of this name exists here");
                 }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 final class LinkProblemsTest {
     @Test
     void aLinkThatCopiesNothingIsAProblem() {
-        Map<String, LinkFigures.Lag> behind = Map.of("t", new LinkFigures.Lag(0, 61_000, true));
+        Map<String, LinkSample.Lag> behind = Map.of("t", new LinkSample.Lag(0, 61_000, true));
         LinkProblems problems = new LinkProblems(
                 () -> List.of(
-                        new LinkFigures("well", false, Map.of(), 0, List.of(), 9, 0),
-                        new LinkFigures("a", true, behind, 0, List.of(), 0, 0),
-                        new LinkFigures("b", false, behind, 0, List.of(), 0, 5),
-                        new LinkFigures("c", false, Map.of(), 0, List.of("no topic"), 0, 0)),
+                        new LinkSample("well", false, Map.of(), 0, List.of(), 9, 0),
+                        new LinkSample("a", true, behind, 0, List.of(), 0, 0),
+                        new LinkSample("b", false, behind, 0, List.of(), 0, 5),
+                        new LinkSample("c", false, Map.of(), 0, List.of("no topic"), 0, 0)),
                 new SimNode(new SimScheduler(1), "node").clock());
         assertEquals(
                 List.of(

@@ -19,7 +19,7 @@ final class DeadLetters {
     private static final long RETRY_MS = 250;
     private static final long REFUSED_RETRY_MS = 10_000;
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final Window window;
     private final StateWrites writes;
     private final Runnable onChange;
@@ -27,7 +27,7 @@ final class DeadLetters {
     private boolean busy;
     private String problem = "";
 
-    DeadLetters(Leadership led, Window window, StateWrites writes, Runnable onChange) {
+    DeadLetters(QueueLeadership led, Window window, StateWrites writes, Runnable onChange) {
         this.led = led;
         this.window = window;
         this.writes = writes;
@@ -44,7 +44,7 @@ final class DeadLetters {
         memory.close();
     }
 
-    void goOn() {
+    void proceed() {
         if (!window.hasDead()) {
             problem = "";
         }
@@ -54,7 +54,7 @@ final class DeadLetters {
         }
         busy = true;
         if (window.settings().deadLetterTopic().isEmpty()) {
-            window.bury(dead.records(), false);
+            window.sendToDeadLetters(dead.records(), false);
             end(0);
         } else if (target().isPresent()) {
             // A leader that has been replaced must not bury what the next one delivers.
@@ -99,44 +99,45 @@ final class DeadLetters {
                 return;
             }
             target().ifPresent(target -> {
-                LetterBatch letters = new LetterBatch(led, source.name(), target, window.settings());
-                absent.forEach(letters::onAbsent);
+                DeadLetterBatch deadLetters = new DeadLetterBatch(led, source.name(), target, window.settings());
+                absent.forEach(deadLetters::onAbsent);
                 if (!read.failed()) {
-                    QueueRecords.decode(led.here.cursor(), read.batches(), read.found(), letters);
+                    QueueRecords.decode(led.here.cursor(), read.batches(), read.found(), deadLetters);
                 }
-                window.bury(letters.circular(), false);
-                write(letters, target, dead.records().get(0));
+                window.sendToDeadLetters(deadLetters.circular(), false);
+                write(deadLetters, target, dead.records().get(0));
             });
         });
     }
 
-    private void write(LetterBatch letters, TopicImage target, Taken.Delivery first) {
-        if (letters.included().isEmpty()) {
-            if (letters.problem().isEmpty()) {
+    private void write(DeadLetterBatch deadLetters, TopicImage target, Taken.Delivery first) {
+        if (deadLetters.included().isEmpty()) {
+            if (deadLetters.problem().isEmpty()) {
                 end(0);
             } else {
-                refused(List.of(first), letters.problem());
+                refused(List.of(first), deadLetters.problem());
             }
             return;
         }
-        List<Taken.Delivery> included = letters.included();
-        LetterWrite.start(led, target, led.id.partition() % target.partitions().size(), letters.build(), error -> {
-            ErrorCode code = Messages.code(error);
-            // A validation error may quote the record, and describing a queue needs no right to read it.
-            String reason = code == ErrorCode.INVALID_BATCH
-                    ? "it fails the topic's validation of schemas or timestamps; relax those settings"
-                    : error.getMessage();
-            String why = "the dead-letter topic '" + target.name() + "' took no letter: " + reason;
-            if (code == ErrorCode.NONE) {
-                window.bury(included, true);
-                end(0);
-            } else if (code.retriable()) {
-                problem = why;
-                end(RETRY_MS);
-            } else {
-                refused(included, why);
-            }
-        });
+        List<Taken.Delivery> included = deadLetters.included();
+        DeadLetterWrite.start(
+                led, target, led.id.partition() % target.partitions().size(), deadLetters.build(), error -> {
+                    ErrorCode code = Messages.code(error);
+                    // A validation error may quote the record, and describing a queue needs no right to read it.
+                    String reason = code == ErrorCode.INVALID_BATCH
+                            ? "it fails the topic's validation of schemas or timestamps; relax those settings"
+                            : error.getMessage();
+                    String why = "the dead-letter topic '" + target.name() + "' took no letter: " + reason;
+                    if (code == ErrorCode.NONE) {
+                        window.sendToDeadLetters(included, true);
+                        end(0);
+                    } else if (code.retriable()) {
+                        problem = why;
+                        end(RETRY_MS);
+                    } else {
+                        refused(included, why);
+                    }
+                });
     }
 
     /** One record can be the cause, so each is tried alone, and then only now and then. */

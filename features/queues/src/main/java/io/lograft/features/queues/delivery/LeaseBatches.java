@@ -25,7 +25,7 @@ final class LeaseBatches {
         this.bytesLeft = bytesMax;
     }
 
-    boolean hasRoom() {
+    boolean hasSpace() {
         return bytesLeft > 0;
     }
 
@@ -73,6 +73,6 @@ final class LeaseBatches {
 
     LeaseResponse build() {
         endBatch();
-        return response.setFull(!hasRoom()).build();
+        return response.setFull(!hasSpace()).build();
     }
 }

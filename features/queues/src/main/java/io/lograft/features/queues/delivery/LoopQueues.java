@@ -62,7 +62,7 @@ final class LoopQueues {
             throw new LograftException(ErrorCode.THROTTLED, node.memory().connectionsFull());
         }
         node.windows().incrementAndGet();
-        SharePartition opened = new SharePartition(new Leadership(this, group, id, leaderEpoch), () -> {
+        SharePartition opened = new SharePartition(new QueueLeadership(this, group, id, leaderEpoch), () -> {
             open.remove(key);
             node.windows().decrementAndGet();
             node.memory().connections().release(QueueNode.WINDOW_BYTES);

@@ -18,7 +18,7 @@ final class QueueRecords {
 
     /** Told of each wanted record, in order. */
     interface Visitor {
-        /** Returns whether to go on. {@code bytes} is what the record takes once it is decoded. */
+        /** Returns whether to continue. {@code bytes} is what the record takes once it is decoded. */
         boolean onRecord(Taken.Delivery wanted, RecordBatch batch, RecordCursor record, long bytes);
 
         /** It was compacted away. */

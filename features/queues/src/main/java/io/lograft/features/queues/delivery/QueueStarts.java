@@ -18,21 +18,21 @@ import java.util.stream.IntStream;
 final class QueueStarts {
     private record Key(String group, TopicId topic) {}
 
-    private final Map<Key, Leadership> searching = new ConcurrentHashMap<>();
+    private final Map<Key, QueueLeadership> searching = new ConcurrentHashMap<>();
 
     /** Whether this window is the one that searches for its queue and topic on this node. The others find the result at the coordinator. */
-    boolean takeTurn(Leadership led) {
+    boolean takeTurn(QueueLeadership led) {
         return searching
                 .computeIfAbsent(new Key(led.group, led.id.topicId()), free -> led)
                 .equals(led);
     }
 
-    void endTurn(Leadership led) {
+    void endTurn(QueueLeadership led) {
         searching.remove(new Key(led.group, led.id.topicId()), led);
     }
 
     /** Gives the start of every partition in order, or only that of the window's own; none if a leader has not answered. */
-    static void find(Leadership led, String reset, boolean wholeTopic, Consumer<List<ShareStart>> then) {
+    static void find(QueueLeadership led, String reset, boolean wholeTopic, Consumer<List<ShareStart>> then) {
         ClusterImage image = led.node().image();
         TopicImage topic = image.topic(led.id.topicId());
         if (topic == null) {

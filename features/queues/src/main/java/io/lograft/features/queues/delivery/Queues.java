@@ -109,11 +109,11 @@ public final class Queues {
         return chain.memory();
     }
 
-    LoopQueues at(TopicIdPartition id) {
-        return on(node.dataPlane().loopOf(id));
+    LoopQueues ofPartition(TopicIdPartition id) {
+        return ofLoop(node.dataPlane().loopOf(id));
     }
 
-    LoopQueues on(EventLoop loop) {
+    LoopQueues ofLoop(EventLoop loop) {
         return loops.computeIfAbsent(loop, absent -> {
             LoopQueues created = new LoopQueues(node, loop);
             inOrder.add(created);

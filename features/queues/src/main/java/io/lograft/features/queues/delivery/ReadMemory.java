@@ -15,7 +15,7 @@ final class ReadMemory {
         return reservation;
     }
 
-    synchronized void giveUp(int bytes) {
+    synchronized void release(int bytes) {
         reservation.release(bytes);
     }
 

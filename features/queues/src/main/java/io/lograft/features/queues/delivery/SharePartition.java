@@ -53,9 +53,9 @@ final class SharePartition {
     private static final Logger LOG = LogManager.getLogger(SharePartition.class);
 
     /** What exists once the state is claimed. */
-    private record Open(Window window, StateWrites writes, WindowScan scan, DeadLetters letters) {}
+    private record Open(Window window, StateWrites writes, WindowScan scan, DeadLetters deadLetters) {}
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final Runnable onClosed;
     private final Set<Attachment> attached = new LinkedHashSet<>();
     private final Set<Attachment> waiting = new LinkedHashSet<>();
@@ -76,7 +76,7 @@ final class SharePartition {
     private long chargedBytes;
     private boolean pumpDue;
 
-    SharePartition(Leadership led, Runnable onClosed) {
+    SharePartition(QueueLeadership led, Runnable onClosed) {
         this.led = led;
         this.onClosed = onClosed;
         this.openedMs = led.nowMs();
@@ -244,7 +244,7 @@ final class SharePartition {
             return 0;
         }
         int capacity = led.node().capacity(open.window());
-        return WindowScan.hasRoom(open.window(), capacity) ? open.window().deliverableBytes() : Integer.MAX_VALUE;
+        return WindowScan.hasSpace(open.window(), capacity) ? open.window().deliverableBytes() : Integer.MAX_VALUE;
     }
 
     void decline(Attachment worker) {
@@ -313,8 +313,8 @@ final class SharePartition {
     }
 
     private String problem(Open state) {
-        String letters = state.letters().problem();
-        return letters.isEmpty() && led.nowMs() < undecodableUntilMs ? undecodable : letters;
+        String deadLetters = state.deadLetters().problem();
+        return deadLetters.isEmpty() && led.nowMs() < undecodableUntilMs ? undecodable : deadLetters;
     }
 
     void returnAll(Attachment worker) {
@@ -376,10 +376,10 @@ final class SharePartition {
             close("");
         } else if (open != null) {
             Window window = open.window();
-            open.scan().goOn();
+            open.scan().proceed();
             window.resumeFailedSuspects(attached.stream().map(worker -> worker.holder), led.nowMs());
             window.advance(led.nowMs());
-            open.letters().goOn();
+            open.deadLetters().proceed();
             charge(grownBytes(window));
             tickAt(Math.max(led.nowMs() + TICK_MIN_MS, window.nextDueMs()));
             if (woken == null && !waiting.isEmpty() && hasRecords()) {
@@ -465,7 +465,7 @@ final class SharePartition {
             attached.forEach(worker -> state.window().returnAll(worker.holder));
             state.scan().close();
             state.writes().close();
-            state.letters().close();
+            state.deadLetters().close();
         }
         charge(0);
         onClosed.run();

@@ -46,7 +46,7 @@ public final class ShareSession {
     private final String group;
     private final Holder holder;
     private final EventLoop loop;
-    private final Attachment.Listener listener = new News();
+    private final Attachment.Listener listener = new Update();
 
     /** Partitions that fetches read. Those that are not {@link #ready} are being asked, or will wake the session. */
     private final Set<TopicIdPartition> wanted = new LinkedHashSet<>();
@@ -197,15 +197,15 @@ public final class ShareSession {
     public LeaseResponse extract(Fetched fetched, int bytesMax) {
         LeaseBatches batches = new LeaseBatches(bytesMax);
         for (Fetched.Part part : fetched.parts()) {
-            int visited = !batches.hasRoom()
+            int visited = !batches.hasSpace()
                     ? 0
                     : QueueRecords.decode(
-                            queues.on(loop).cursor(), part.batches(), part.records(), new QueueRecords.Visitor() {
+                            queues.ofLoop(loop).cursor(), part.batches(), part.records(), new QueueRecords.Visitor() {
                                 @Override
                                 public boolean onRecord(
                                         Taken.Delivery delivery, RecordBatch batch, RecordCursor record, long bytes) {
                                     batches.add(part, delivery, batch, record, bytes);
-                                    return batches.hasRoom();
+                                    return batches.hasSpace();
                                 }
 
                                 @Override
@@ -301,13 +301,13 @@ public final class ShareSession {
 
     private Attachment attach(TopicIdPartition id) {
         return attachments.computeIfAbsent(id, absent -> {
-            Attachment opened = new Attachment(id, holder, queues.at(id), loop, listener);
+            Attachment opened = new Attachment(id, holder, queues.ofPartition(id), loop, listener);
             opened.open(group);
             return opened;
         });
     }
 
-    private final class News implements Attachment.Listener {
+    private final class Update implements Attachment.Listener {
         @Override
         public void onWoken(Attachment attachment) {
             if (!attachment.hasDelivered() && wanted.contains(attachment.id)) {

@@ -33,7 +33,7 @@ final class StateWrites {
     /** The window as it is now. */
     record Content(long startOffset, ByteString window, List<Long> suspectHolders) {}
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final Supplier<Content> content;
 
     /** Takes the suspect holders that the coordinator has refused, before any delivery that waits for the write. */
@@ -59,7 +59,7 @@ final class StateWrites {
     private long nextLeaseEndMs;
 
     StateWrites(
-            Leadership led,
+            QueueLeadership led,
             ShareClaim claim,
             Supplier<Content> content,
             Consumer<List<Long>> onCommitted,

@@ -40,7 +40,7 @@ final class TakenRead implements FetchSubscription.Reader {
         }
     }
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final Taken taken;
     private final ReadMemory memory;
     private final Consumer<Result> then;
@@ -53,10 +53,10 @@ final class TakenRead implements FetchSubscription.Reader {
     private int bytesLeft;
 
     // Guarded by this.
-    private int givenUpBytes;
+    private int releasedBytes;
     private boolean done;
 
-    private TakenRead(Leadership led, Taken taken, ReadMemory memory, Consumer<Result> then) {
+    private TakenRead(QueueLeadership led, Taken taken, ReadMemory memory, Consumer<Result> then) {
         this.led = led;
         this.taken = taken;
         this.memory = memory;
@@ -66,7 +66,7 @@ final class TakenRead implements FetchSubscription.Reader {
                 led.loop().schedule(TIMEOUT_MS, () -> finish("the read took more than " + TIMEOUT_MS + " ms", -1));
     }
 
-    static void start(Leadership led, Taken taken, ReadMemory memory, Consumer<Result> then) {
+    static void start(QueueLeadership led, Taken taken, ReadMemory memory, Consumer<Result> then) {
         new TakenRead(led, taken, memory, then).read();
     }
 
@@ -112,18 +112,18 @@ final class TakenRead implements FetchSubscription.Reader {
 
     @Override
     public synchronized void onParked() {
-        if (givenUpBytes == 0 && bytesLeft > 0) {
-            givenUpBytes = bytesLeft;
-            memory.giveUp(givenUpBytes);
+        if (releasedBytes == 0 && bytesLeft > 0) {
+            releasedBytes = bytesLeft;
+            memory.release(releasedBytes);
         }
     }
 
     @Override
     public synchronized boolean reserve(int bytes) {
-        if (givenUpBytes > 0 && !done && memory.takeBack(givenUpBytes)) {
-            givenUpBytes = 0;
+        if (releasedBytes > 0 && !done && memory.takeBack(releasedBytes)) {
+            releasedBytes = 0;
         }
-        return givenUpBytes == 0;
+        return releasedBytes == 0;
     }
 
     @Override

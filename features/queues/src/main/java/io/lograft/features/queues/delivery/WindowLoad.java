@@ -26,12 +26,12 @@ final class WindowLoad {
         void onOffset(long offset, int leaderEpoch);
     }
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final BiConsumer<Window, ShareClaim> onLoaded;
     private final Runnable onFenced;
     private String lastFailure = "no response";
 
-    WindowLoad(Leadership led, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
+    WindowLoad(QueueLeadership led, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
         this.led = led;
         this.onLoaded = onLoaded;
         this.onFenced = onFenced;

@@ -26,7 +26,7 @@ final class WindowScan implements FetchSubscription.Reader {
     /** Longer keys that share this prefix and their length are taken for one key. */
     private static final int KEY_BYTES_MAX = 256;
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final Window window;
     private final Runnable onScanned;
     private final MemoryPool.Reservation memory;
@@ -38,7 +38,7 @@ final class WindowScan implements FetchSubscription.Reader {
     /** The last batch that waited for room, and the room that it still waits for. */
     private long postponedOffset = -1;
 
-    private int awaitedRoom;
+    private int awaitedSpace;
     private Timer splitTimer = () -> {};
 
     // Guarded by this.
@@ -47,7 +47,7 @@ final class WindowScan implements FetchSubscription.Reader {
 
     private boolean full;
 
-    WindowScan(Leadership led, Window window, Runnable onScanned) {
+    WindowScan(QueueLeadership led, Window window, Runnable onScanned) {
         this.led = led;
         this.window = window;
         this.onScanned = onScanned;
@@ -55,7 +55,7 @@ final class WindowScan implements FetchSubscription.Reader {
     }
 
     /** Reads on if there is room. A few free places wait for more while the workers have records, since a batch is decompressed as a whole. */
-    void goOn() {
+    void proceed() {
         if (source != null && readCommitted != window.settings().readCommitted()) {
             // A parked read has the old bound. One in progress is dropped.
             source.close();
@@ -63,8 +63,8 @@ final class WindowScan implements FetchSubscription.Reader {
             memory.release();
         }
         int capacity = led.node().capacity(window);
-        if (source == null && window.room(capacity) >= awaitedRoom && hasRoom(window, capacity)) {
-            awaitedRoom = 0;
+        if (source == null && window.space(capacity) >= awaitedSpace && hasSpace(window, capacity)) {
+            awaitedSpace = 0;
             splitTimer.cancel();
             readCommitted = window.settings().readCommitted();
             source = led.subscribe(window.scanOffset(), readCommitted);
@@ -72,13 +72,13 @@ final class WindowScan implements FetchSubscription.Reader {
         }
     }
 
-    static boolean hasRoom(Window window, int capacity) {
-        int room = window.room(capacity);
-        return room > 0 && (room >= capacity / 4 || window.hasUnread() || !window.hasDeliverable());
+    static boolean hasSpace(Window window, int capacity) {
+        int space = window.space(capacity);
+        return space > 0 && (space >= capacity / 4 || window.hasUnread() || !window.hasDeliverable());
     }
 
     private void read() {
-        long wanted = recordBytes * window.room(led.node().capacity(window));
+        long wanted = recordBytes * window.space(led.node().capacity(window));
         Objects.requireNonNull(source).read((int) Math.max(BYTES_MIN, Math.min(BYTES_MAX, wanted)), this);
     }
 
@@ -147,13 +147,13 @@ final class WindowScan implements FetchSubscription.Reader {
     private boolean postpone(RecordBatch batch, int capacity) {
         if (batch.baseOffset() != window.scanOffset()
                 || batch.baseOffset() == postponedOffset
-                || !window.willHaveRoomFor(batch.recordCount(), capacity)) {
+                || !window.willHaveSpaceFor(batch.recordCount(), capacity)) {
             return false;
         }
         postponedOffset = batch.baseOffset();
-        awaitedRoom = batch.recordCount();
+        awaitedSpace = batch.recordCount();
         splitTimer = led.schedule(SPLIT_AFTER_MS, () -> {
-            awaitedRoom = 0;
+            awaitedSpace = 0;
             onScanned.run();
         });
         return true;

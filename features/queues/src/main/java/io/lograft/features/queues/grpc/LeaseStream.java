@@ -216,7 +216,7 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
         LeaseResponse records = open.extract(fetched, MESSAGE_BYTES);
         request.transferred(records.getSerializedSize());
         outgoing.mergeFrom(records).setFetched(true).setContended(fetched.contended());
-        // An error that a retry cannot mend matters most.
+        // An error that a retry cannot fix matters most.
         fetched.refused().values().stream()
                 .min(Comparator.comparing(refusal -> refusal.code().refreshMetadata()))
                 .ifPresent(refusal -> outgoing.setError(Messages.error(refusal.code(), refusal.message())));

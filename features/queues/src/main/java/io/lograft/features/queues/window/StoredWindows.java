@@ -136,18 +136,18 @@ public final class StoredWindows {
             long logEndOffset,
             boolean hasWorkers,
             long nowMs) {
-        QueuePartition.Builder figures = QueuePartition.newBuilder()
+        QueuePartition.Builder measurements = QueuePartition.newBuilder()
                 .setStartOffset(startOffset)
                 .setReadEndOffset(startOffset + stored.getLength())
                 .setDeadLettered(stored.getDeadLettered())
                 .setHotKeyRecords(stored.getHotKeyRecords())
                 .setHotKeyOffset(stored.getHotKeyOffset())
                 .setProblem(stored.getProblem());
-        addFailures(figures, startOffset, stored, nowMs);
+        addFailures(measurements, startOffset, stored, nowMs);
         long unread = Math.max(0, logEndOffset - Math.max(logStartOffset, startOffset + stored.getLength()));
         long waiting = unread;
         // Without a worker, no leader notices what retention deletes.
-        long deleted = stored.hasEndEpoch() ? Math.max(0, logStartOffset - figures.getReadEndOffset()) : 0;
+        long deleted = stored.hasEndEpoch() ? Math.max(0, logStartOffset - measurements.getReadEndOffset()) : 0;
         long offset = startOffset;
         for (ShareRun run : stored.getRunsList()) {
             offset += run.getGap() + run.getLength();
@@ -156,21 +156,23 @@ public final class StoredWindows {
                 waiting += retained;
                 deleted += run.getLength() - retained;
             } else if (run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED) {
-                figures.setInFlight(figures.getInFlight() + run.getLength());
+                measurements.setInFlight(measurements.getInFlight() + run.getLength());
             } else if (run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED) {
-                figures.setDelayed(figures.getDelayed() + retained);
+                measurements.setDelayed(measurements.getDelayed() + retained);
                 deleted += run.getLength() - retained;
             } else {
-                figures.setDeadPending(figures.getDeadPending() + run.getLength());
+                measurements.setDeadPending(measurements.getDeadPending() + run.getLength());
             }
         }
-        return figures.setDiscarded(stored.getDiscarded() + deleted)
+        return measurements
+                .setDiscarded(stored.getDiscarded() + deleted)
                 .setWaiting(logEndOffset < 0 ? -1 : waiting)
                 .setWindowFull(stored.getFull() && hasWorkers && unread > 0);
     }
 
     /** Counts the records that keep failing, and describes them unless the partition has another problem. */
-    private static void addFailures(QueuePartition.Builder figures, long startOffset, ShareWindow stored, long nowMs) {
+    private static void addFailures(
+            QueuePartition.Builder measurements, long startOffset, ShareWindow stored, long nowMs) {
         long offset = startOffset;
         int records = 0;
         String oldest = "";
@@ -185,9 +187,9 @@ public final class StoredWindows {
             }
             offset += run.getLength();
         }
-        figures.setFailing(records);
+        measurements.setFailing(records);
         if (records > 0 && stored.getProblem().isEmpty()) {
-            figures.setProblemIsFailing(true).setProblem("failing records: " + records + "; " + oldest);
+            measurements.setProblemIsFailing(true).setProblem("failing records: " + records + "; " + oldest);
         }
     }
 

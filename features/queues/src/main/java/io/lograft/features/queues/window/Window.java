@@ -167,14 +167,14 @@ public final class Window {
     }
 
     /** How many records a scan could add. */
-    public int room(int capacity) {
+    public int space(int capacity) {
         return unread.size() + Math.max(0, capacity - unfinished);
     }
 
     /** Whether a batch that does not fit will soon: more than half of the window is with workers or ready for them, and it needs at most half. */
-    public boolean willHaveRoomFor(int records, int capacity) {
+    public boolean willHaveSpaceFor(int records, int capacity) {
         return !hasUnread()
-                && records > room(capacity)
+                && records > space(capacity)
                 && records <= capacity / 2
                 && slots.stream()
                                 .filter(slot -> slot.state == State.ACQUIRED || slot.isDeliverable())
@@ -678,7 +678,7 @@ public final class Window {
     }
 
     /** Finishes dead records, whose letters are committed or not wanted any more. */
-    public void bury(List<Taken.Delivery> records, boolean written) {
+    public void sendToDeadLetters(List<Taken.Delivery> records, boolean written) {
         forEachDead(records, slot -> {
             finish(slot);
             deadLettered += written ? 1 : 0;

@@ -23,7 +23,7 @@ class StateWritesTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final EventLoop loop = new SimNode(scheduler, "node").newLoop("data");
     private final ArrayDeque<Consumer<ShareStates.Reply>> unanswered = new ArrayDeque<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final StateWrites writes = new StateWrites(
             leadership(),
             ShareClaim.getDefaultInstance(),
@@ -31,7 +31,7 @@ class StateWritesTest {
             refusedHolders -> {},
             () -> {});
 
-    private Leadership leadership() {
+    private QueueLeadership leadership() {
         ShareStates coordinator = (step, on, reply) -> unanswered.add(reply);
         QueueNode node = new QueueNode(
                 null,
@@ -42,7 +42,7 @@ class StateWritesTest {
                 null,
                 null,
                 new QueueStarts());
-        return new Leadership(new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
+        return new QueueLeadership(new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
     }
 
     private void after(long ms, Runnable step) {
@@ -57,25 +57,25 @@ class StateWritesTest {
     private void waitBehindAWrite() {
         after(0, writes::flush);
         after(0, () -> {
-            writes.awaitLease(committed -> told.add("delivery " + committed));
-            writes.await(committed -> told.add("acknowledgement " + committed));
+            writes.awaitLease(committed -> reported.add("delivery " + committed));
+            writes.await(committed -> reported.add("acknowledgement " + committed));
             writes.flushWaiting();
         });
     }
 
     private void assertBothWaitForTheNextWrite() {
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), reported);
         answerAfter(200, ShareStates.Reply.of(null));
-        assertEquals(List.of("acknowledgement true", "delivery true"), told);
+        assertEquals(List.of("acknowledgement true", "delivery true"), reported);
     }
 
     @Test
     void onlyADeliveryUsesTheLeaseOfTheWriteInFlight() {
         waitBehindAWrite();
         answerAfter(80, ShareStates.Reply.of(null));
-        assertEquals(List.of("delivery true"), told);
+        assertEquals(List.of("delivery true"), reported);
         answerAfter(80, ShareStates.Reply.of(null));
-        assertEquals(List.of("delivery true", "acknowledgement true"), told);
+        assertEquals(List.of("delivery true", "acknowledgement true"), reported);
     }
 
     @Test
@@ -112,14 +112,14 @@ class StateWritesTest {
     @Test
     void aDeliveryAloneStartsAWriteAndFailsWithTheWindow() {
         after(0, () -> {
-            writes.awaitLease(committed -> told.add("first " + committed));
+            writes.awaitLease(committed -> reported.add("first " + committed));
             writes.flushWaiting();
         });
         assertEquals(1, unanswered.size());
         after(0, () -> {
-            writes.awaitLease(committed -> told.add("second " + committed));
+            writes.awaitLease(committed -> reported.add("second " + committed));
             writes.close();
         });
-        assertEquals(List.of("first false", "second false"), told);
+        assertEquals(List.of("first false", "second false"), reported);
     }
 }

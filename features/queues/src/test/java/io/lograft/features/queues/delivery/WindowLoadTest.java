@@ -89,9 +89,9 @@ class WindowLoadTest {
         LoopQueues here = new LoopQueues(
                 new QueueNode(null, null, null, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null, starts),
                 loop);
-        Leadership first = new Leadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
-        Leadership second = new Leadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 1), 0);
-        Leadership otherQueue = new Leadership(here, "mail", first.id, 0);
+        QueueLeadership first = new QueueLeadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
+        QueueLeadership second = new QueueLeadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 1), 0);
+        QueueLeadership otherQueue = new QueueLeadership(here, "mail", first.id, 0);
         assertEquals(
                 List.of(true, false, true, true),
                 Stream.of(first, second, otherQueue, first)
@@ -128,7 +128,7 @@ class WindowLoadTest {
                 new AtomicInteger(),
                 new AtomicLong(),
                 new QueueStarts());
-        Leadership led = new Leadership(
+        QueueLeadership led = new QueueLeadership(
                 new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), LEADER_EPOCH);
         List<Window> loaded = new ArrayList<>();
         loop.execute(new WindowLoad(led, (window, claim) -> loaded.add(window), () -> {})::start);

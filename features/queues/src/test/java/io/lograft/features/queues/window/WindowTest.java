@@ -110,13 +110,13 @@ class WindowTest {
         assertEquals(
                 List.of(false, true, false),
                 Stream.of(1, 2, 3)
-                        .map(records -> window.willHaveRoomFor(records, CAPACITY))
+                        .map(records -> window.willHaveSpaceFor(records, CAPACITY))
                         .toList());
 
         decide("a", 1, 1, QUEUE_OUTCOME_RELEASE);
-        assertTrue(window.willHaveRoomFor(2, CAPACITY));
+        assertTrue(window.willHaveSpaceFor(2, CAPACITY));
         window.delay(List.of(new Taken.Delivery(1, 1, false)), 60_000);
-        assertFalse(window.willHaveRoomFor(2, CAPACITY));
+        assertFalse(window.willHaveSpaceFor(2, CAPACITY));
     }
 
     @Test
@@ -126,7 +126,7 @@ class WindowTest {
         for (int offset = 0; offset < 3; offset++) {
             window.add(offset, 7, 0, CAPACITY);
         }
-        assertFalse(window.willHaveRoomFor(2, CAPACITY));
+        assertFalse(window.willHaveSpaceFor(2, CAPACITY));
     }
 
     @Test
@@ -425,9 +425,10 @@ class WindowTest {
                 .setLength(2)
                 .addRuns(ShareRun.newBuilder().setLength(2).setDeliveries(3));
         for (String problem : List.of("", "a letter was refused")) {
-            var figures = StoredWindows.describe(0, stored.setProblem(problem).build(), 0, 2, true, 0);
-            assertEquals(2, figures.getFailing());
-            assertEquals(problem.isEmpty(), figures.getProblemIsFailing());
+            var measurements =
+                    StoredWindows.describe(0, stored.setProblem(problem).build(), 0, 2, true, 0);
+            assertEquals(2, measurements.getFailing());
+            assertEquals(problem.isEmpty(), measurements.getProblemIsFailing());
         }
     }
 
@@ -438,14 +439,14 @@ class WindowTest {
         window.endBatch(0);
         ShareWindow stored = window.store(CAPACITY, true).build();
         for (long logStartOffset : List.of(3L, 7L)) {
-            var figures = StoredWindows.describe(0, stored, logStartOffset, 10, false, 0);
+            var measurements = StoredWindows.describe(0, stored, logStartOffset, 10, false, 0);
             window = new Window(0, stored, 10, SETTINGS);
             window.dropBelow(logStartOffset);
             assertEquals(
                     List.of(10 - logStartOffset, logStartOffset - 1, logStartOffset - 1),
                     List.of(
-                            figures.getWaiting(),
-                            figures.getDiscarded(),
+                            measurements.getWaiting(),
+                            measurements.getDiscarded(),
                             window.store(CAPACITY, true).getDiscarded()));
         }
     }

@@ -89,7 +89,7 @@ final class FairThreads {
     }
 
     private synchronized @Nullable Task<?> next() {
-        boolean takesSlow = !slow.waiting.isEmpty() && hasRoomForSlow();
+        boolean takesSlow = !slow.waiting.isEmpty() && hasSpaceForSlow();
         if (running == threads || (!takesSlow && fresh.waiting.isEmpty())) {
             return null;
         }
@@ -100,13 +100,13 @@ final class FairThreads {
         return task;
     }
 
-    private boolean hasRoomForSlow() {
+    private boolean hasSpaceForSlow() {
         return runningSlow < Math.max(1, threads - 1);
     }
 
     /** For a task that has used its time. */
     private synchronized boolean mayContinue(Task<?> task) {
-        if (!task.isSlow && hasRoomForSlow()) {
+        if (!task.isSlow && hasSpaceForSlow()) {
             task.isSlow = true;
             runningSlow++;
         }

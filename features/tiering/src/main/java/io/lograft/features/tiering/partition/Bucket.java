@@ -35,20 +35,20 @@ public final class Bucket {
     private final RemoteStorage storage;
     private final @Nullable ObjectStore store;
     private final EventLoop loop;
-    private final Supplier<String> obstacle;
+    private final Supplier<String> blocker;
 
-    /** While {@code obstacle} is not empty, requests fail with it instead of starting. It is called on any thread. */
-    Bucket(RemoteStorage storage, @Nullable ObjectStore store, EventLoop loop, Supplier<String> obstacle) {
+    /** While {@code blocker} is not empty, requests fail with it instead of starting. It is called on any thread. */
+    Bucket(RemoteStorage storage, @Nullable ObjectStore store, EventLoop loop, Supplier<String> blocker) {
         this.storage = storage;
         this.store = store;
         this.loop = loop;
-        this.obstacle = obstacle;
+        this.blocker = blocker;
     }
 
     /** Its requests no longer start once their owner has ended. */
     Bucket until(BooleanSupplier ended) {
         return new Bucket(
-                storage, store, loop, () -> ended.getAsBoolean() ? "the leadership has ended" : obstacle.get());
+                storage, store, loop, () -> ended.getAsBoolean() ? "the leadership has ended" : blocker.get());
     }
 
     RemoteStorage storage() {
@@ -226,7 +226,7 @@ public final class Bucket {
     }
 
     private <T> T perform(RemoteRequests.Kind kind, String key, Request<T> request) {
-        String refusal = obstacle.get();
+        String refusal = blocker.get();
         if (!refusal.isEmpty()) {
             throw StoreFailures.notReady(refusal);
         }

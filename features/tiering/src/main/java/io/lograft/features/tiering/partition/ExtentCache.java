@@ -110,7 +110,7 @@ final class ExtentCache {
     }
 
     /** Whether reading ahead would displace nothing that is in use. */
-    synchronized boolean hasRoom(int bytes, long nowMs) {
+    synchronized boolean hasSpace(int bytes, long nowMs) {
         evictWhile(download -> nowMs - download.usedAtMs > IDLE_MS);
         return waiting.isEmpty() && usedBytes + bytes <= limitBytes / 4 * 3;
     }

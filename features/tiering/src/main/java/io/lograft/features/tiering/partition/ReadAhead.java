@@ -47,7 +47,7 @@ final class ReadAhead {
             if (!objects.bucket()
                     .storage()
                     .cacheOf(block)
-                    .hasRoom(bytes, objects.bucket().loop().clock().monotonicMs())) {
+                    .hasSpace(bytes, objects.bucket().loop().clock().monotonicMs())) {
                 request();
                 return;
             }

@@ -38,7 +38,7 @@ public final class RemoteStorage {
     private final Map<TopicIdPartition, PartitionStatus> statuses = new ConcurrentHashMap<>();
     private final AtomicLong scrubTurnMs = new AtomicLong(Long.MIN_VALUE);
     private final LongAdder repairs = new LongAdder();
-    private volatile String obstacle;
+    private volatile String blocker;
     private volatile LeaderEpochs leaderEpochs =
             id -> CompletableFuture.failedFuture(StoreFailures.notReady("the node is starting"));
 
@@ -47,7 +47,7 @@ public final class RemoteStorage {
         CompletableFuture<Integer> current(TopicIdPartition id);
     }
 
-    /** The store is not used until {@link #setObstacle} says that it is the cluster's. */
+    /** The store is not used until {@link #setBlocker} says that it is the cluster's. */
     public RemoteStorage(
             @Nullable ObjectStore store, RemoteSettings settings, Executor uploaders, Executor readers, Rng rng) {
         this.store = store;
@@ -58,19 +58,19 @@ public final class RemoteStorage {
         this.uploadMemory = new UploadMemory(settings.memoryBytes() / 2);
         this.blocks = new ExtentCache(settings.memoryBytes() / 16 * 7);
         this.pages = new ExtentCache(settings.memoryBytes() / 16);
-        this.obstacle = store == null
+        this.blocker = store == null
                 ? "this broker has no remote.storage.url; set it as on the other brokers, and restart"
                 : "this broker has not checked its remote.storage.url yet";
     }
 
     /** The cluster's store, for use on this loop. */
     public Bucket bucket(EventLoop loop) {
-        return new Bucket(this, store, loop, this::obstacle);
+        return new Bucket(this, store, loop, this::blocker);
     }
 
     /** This node's store, also while it is not known to be the cluster's. */
     public Bucket uncheckedBucket(EventLoop loop) {
-        return new Bucket(this, store, loop, () -> store == null ? obstacle : "");
+        return new Bucket(this, store, loop, () -> store == null ? blocker : "");
     }
 
     /** Another store, with this node's threads and memory. */
@@ -83,12 +83,12 @@ public final class RemoteStorage {
     }
 
     /** Why the store cannot be used; empty if it can. */
-    public String obstacle() {
-        return obstacle;
+    public String blocker() {
+        return blocker;
     }
 
-    public void setObstacle(String reason) {
-        obstacle = reason;
+    public void setBlocker(String reason) {
+        blocker = reason;
     }
 
     public void setLeaderEpochs(LeaderEpochs source) {

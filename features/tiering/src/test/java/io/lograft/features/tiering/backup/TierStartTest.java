@@ -54,7 +54,7 @@ class TierStartTest {
                 new InternalTopicCreation(new ControllerChanges(controller, new Barrier(controller, view)), List::of);
         TierResources resources = new TierResources(storage, "file:/store", url -> store, () -> {});
         TierCluster cluster = new TierCluster(1, resources, new Background(loop, view, topics, null, null));
-        Tiers tiers = new Tiers(resources);
+        TieredStorage tiers = new TieredStorage(resources);
 
         tiers.start(cluster);
         scheduler.runUntil(() -> asked.size() == 2, 60_000);

@@ -21,26 +21,26 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Produces one batch to a partition's leader with {@code acks=all}, through its node port. Used once, on its loop. */
-final class LetterWrite implements LinkHandler<ProduceResponse> {
+final class DeadLetterWrite implements LinkHandler<ProduceResponse> {
     private static final int TIMEOUT_MS = 5_000;
 
     private final Consumer<Error> then;
     private @Nullable Link<ProduceRequest> link;
     private Timer deadline = () -> {};
 
-    private LetterWrite(Consumer<Error> then) {
+    private DeadLetterWrite(Consumer<Error> then) {
         this.then = then;
     }
 
     /** {@code then} gets an error without a code once the batch is committed. */
-    static void start(Leadership led, TopicImage topic, int index, ByteBuffer batch, Consumer<Error> then) {
+    static void start(QueueLeadership led, TopicImage topic, int index, ByteBuffer batch, Consumer<Error> then) {
         PartitionImage partition = topic.partition(index);
         BrokerImage leader = led.node().image().broker(partition.leader());
         if (leader == null) {
             then.accept(Messages.error(ErrorCode.NO_LEADER, ""));
             return;
         }
-        LetterWrite write = new LetterWrite(then);
+        DeadLetterWrite write = new DeadLetterWrite(then);
         Link<ProduceRequest> link = led.node().net().open(leader.nodeAddress(), Rpc.PRODUCE, write, led.loop());
         write.link = link;
         write.deadline = led.loop().schedule(TIMEOUT_MS, () -> write.finish(Messages.error(ErrorCode.TIMED_OUT, "")));

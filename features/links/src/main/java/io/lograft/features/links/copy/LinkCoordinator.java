@@ -24,8 +24,8 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Follows everything of a link but its records, in rounds, while this broker is the link's coordinator. */
-final class Coordinator {
-    private static final Logger LOG = LogManager.getLogger(Coordinator.class);
+final class LinkCoordinator {
+    private static final Logger LOG = LogManager.getLogger(LinkCoordinator.class);
     private static final long INTERVAL_MS = 2_000;
     private static final long SCHEMA_INTERVAL_MS = 30_000;
     static final int PROBLEMS_MAX = 100;
@@ -42,7 +42,7 @@ final class Coordinator {
     private Set<Map.Entry<String, TopicPartition>> lacked = Set.of();
     private boolean closed;
 
-    Coordinator(LocalCluster cluster, LinkFetcher link) {
+    LinkCoordinator(LocalCluster cluster, LinkFetcher link) {
         this.cluster = cluster;
         this.link = link;
         this.schemas = cluster.node().schemas().rounds();
@@ -114,7 +114,7 @@ final class Coordinator {
                     .filter(name -> !found.topics().containsKey(name))
                     .sorted()
                     .forEach(name -> report.accept("topic '" + name + "' " + missing(link.name(), name)));
-            return new TopicFollower(cluster, source, link.name()).follow(topics, report);
+            return new TopicSync(cluster, source, link.name()).follow(topics, report);
         });
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Stores what a link's partitions on this broker report, with one request to the controller at a time. */
-final class Notes {
+final class NoteWriter {
     private static final int NOTES_MAX = 5_000;
 
     private record Waiting(PartitionNote note, CompletableFuture<Void> stored) {}
@@ -25,7 +25,7 @@ final class Notes {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private boolean sending;
 
-    Notes(LocalCluster cluster, String link) {
+    NoteWriter(LocalCluster cluster, String link) {
         this.cluster = cluster;
         this.link = link;
     }

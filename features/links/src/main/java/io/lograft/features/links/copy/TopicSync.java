@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Brings a link's topics into line with the source's: creates, adopts, extends and configures them. */
-record TopicFollower(LocalCluster cluster, Source source, String link) {
+record TopicSync(LocalCluster cluster, Source source, String link) {
     private static final int TOPICS_AT_ONCE = 100;
 
     /** A topic that cannot be followed goes to {@code problems}, and does not hold up the others. */

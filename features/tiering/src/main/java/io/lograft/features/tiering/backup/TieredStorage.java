@@ -28,8 +28,8 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** A broker's tiered storage: extends its replicas, checks the store, runs the backups, and serves restores. Thread-safe. */
-public final class Tiers implements Feature {
-    private static final Logger LOG = LogManager.getLogger(Tiers.class);
+public final class TieredStorage implements Feature {
+    private static final Logger LOG = LogManager.getLogger(TieredStorage.class);
 
     /** Each holds a cluster's metadata and group offsets. */
     private static final int RESTORES_MAX = 2;
@@ -70,7 +70,7 @@ public final class Tiers implements Feature {
         }
     }
 
-    public Tiers(TierResources node) {
+    public TieredStorage(TierResources node) {
         this.node = node;
     }
 
@@ -119,7 +119,7 @@ public final class Tiers implements Feature {
         }
         own.loop().schedule(storage.settings().tickMs(), () -> tick(own, jobs));
         if (!storeId.isEmpty() && storeId.equals(TierConfigs.storeId(image))) {
-            storage.setObstacle("");
+            storage.setBlocker("");
         } else if (!storeId.isEmpty() && published) {
             refuse(
                     own,
@@ -141,7 +141,7 @@ public final class Tiers implements Feature {
         if (storeId.isEmpty() || !published) {
             jobs.checking().runIfDue(() -> true, () -> check(own).thenCompose(checked -> publish(own)));
         }
-        if (storage.obstacle().isEmpty()) {
+        if (storage.blocker().isEmpty()) {
             jobs.savingMetadata()
                     .runIfDue(
                             jobs.backups()::isStale,
@@ -163,7 +163,7 @@ public final class Tiers implements Feature {
                 storeId = "";
                 refuse(own, "another cluster has taken it; give each cluster its own prefix");
                 throw new LograftException(
-                        ErrorCode.INVALID_CONFIG, own.node().storage().obstacle());
+                        ErrorCode.INVALID_CONFIG, own.node().storage().blocker());
             }
             if (owner.isPresent()) {
                 foundEmpty = false;
@@ -205,17 +205,17 @@ public final class Tiers implements Feature {
 
     private static void refuse(TierCluster own, String why) {
         RemoteStorage storage = own.node().storage();
-        String obstacle = "remote.storage.url=" + own.node().url() + " cannot be used: " + why;
+        String blocker = "remote.storage.url=" + own.node().url() + " cannot be used: " + why;
         if (!isRefused(storage)) {
             LOG.error(
                     "{}. Nothing is uploaded, and evicted records cannot be read here, until that is resolved.",
-                    obstacle);
+                    blocker);
         }
-        storage.setObstacle(obstacle);
+        storage.setBlocker(blocker);
     }
 
     private static boolean isRefused(RemoteStorage storage) {
-        return storage.obstacle().startsWith("remote.storage.url=");
+        return storage.blocker().startsWith("remote.storage.url=");
     }
 
     RemoteStorageStatus status(TierCluster own) {
@@ -225,9 +225,9 @@ public final class Tiers implements Feature {
                 .setUrl(own.node().url())
                 .setChecking(storage.isConfigured()
                         && !isRefused(storage)
-                        && !(storage.obstacle().isEmpty() && TierConfigs.hasStore(own.image(), own.brokerId())))
+                        && !(storage.blocker().isEmpty() && TierConfigs.hasStore(own.image(), own.brokerId())))
                 .setUploadIntervalMs(storage.settings().uploadIntervalMs())
-                .setProblem(expected && !storage.obstacle().isEmpty() ? storage.obstacle() : backupProblem);
+                .setProblem(expected && !storage.blocker().isEmpty() ? storage.blocker() : backupProblem);
         long nowMs = own.loop().clock().wallMs();
         storage.partitions().stream()
                 .sorted(Comparator.comparing(PartitionStatus::partition))

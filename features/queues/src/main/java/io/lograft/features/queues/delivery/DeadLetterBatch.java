@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The dead letters of some records, as one batch. Stops before a record that does not fit, and leaves out those that would go in a circle. Used once. */
-final class LetterBatch implements QueueRecords.Visitor {
+final class DeadLetterBatch implements QueueRecords.Visitor {
     private static final int BYTES_MAX = 256 << 10;
 
     /** More than a batch and the headers of a letter take, apart from the names of the group and of earlier topics. */
@@ -34,7 +34,7 @@ final class LetterBatch implements QueueRecords.Visitor {
     private static final int ORIGINS_MAX = 16;
     private static final int TOPIC_CHARACTERS_MAX = 249;
 
-    private final Leadership led;
+    private final QueueLeadership led;
     private final String source;
     private final TopicImage target;
     private final QueueSettings settings;
@@ -42,18 +42,18 @@ final class LetterBatch implements QueueRecords.Visitor {
     private final BatchBuilder builder;
     private final List<Taken.Delivery> included = new ArrayList<>();
     private final List<Taken.Delivery> circular = new ArrayList<>();
-    private final int letterBytesMax;
+    private final int deadLetterBytesMax;
     private boolean closed;
     private String problem = "";
 
-    LetterBatch(Leadership led, String source, TopicImage target, QueueSettings settings) {
+    DeadLetterBatch(QueueLeadership led, String source, TopicImage target, QueueSettings settings) {
         this.led = led;
         this.source = source;
         this.target = target;
         this.settings = settings;
         this.copies = settings.copiesDeadLetters();
-        this.letterBytesMax = TopicSettings.of(target.configs()).maxMessageBytes();
-        this.builder = new BatchBuilder(1 << 10, Math.min(BYTES_MAX, letterBytesMax));
+        this.deadLetterBytesMax = TopicSettings.of(target.configs()).maxMessageBytes();
+        this.builder = new BatchBuilder(1 << 10, Math.min(BYTES_MAX, deadLetterBytesMax));
     }
 
     List<Taken.Delivery> included() {
@@ -97,7 +97,7 @@ final class LetterBatch implements QueueRecords.Visitor {
                         .flatMapToInt(header -> header.key().chars())
                         .filter(c -> c == REPLACEMENT)
                         .count();
-        long letterBytes = OVERHEAD_BYTES + bytes + growth + led.group.getBytes(UTF_8).length;
+        long deadLetterBytes = OVERHEAD_BYTES + bytes + growth + led.group.getBytes(UTF_8).length;
         List<RecordHeader> headers = new ArrayList<>();
         Set<String> origins = new LinkedHashSet<>();
         for (RecordHeader header : own) {
@@ -118,9 +118,9 @@ final class LetterBatch implements QueueRecords.Visitor {
         } else if (origins.contains(target.name()) || origins.size() == ORIGINS_MAX) {
             circular.add(dead);
             return !closed;
-        } else if (!closed && copies && record != null && letterBytes > letterBytesMax) {
-            problem = "its dead letter takes up to " + letterBytes + " bytes, and topic '" + target.name() + "' allows "
-                    + letterBytesMax + "; raise that topic's max.message.bytes";
+        } else if (!closed && copies && record != null && deadLetterBytes > deadLetterBytesMax) {
+            problem = "its dead letter takes up to " + deadLetterBytes + " bytes, and topic '" + target.name()
+                    + "' allows " + deadLetterBytesMax + "; raise that topic's max.message.bytes";
             closed = true;
         }
         headers.add(text(DeadLetterHeaders.TOPIC, source));

@@ -10,7 +10,7 @@ import io.lograft.proto.internal.v1.ShareState;
 import java.util.function.Consumer;
 
 /** One queue's partition under one leader epoch of this node, until its window closes. Owned by the partition's loop. */
-final class Leadership {
+final class QueueLeadership {
     final LoopQueues here;
     final String group;
     final TopicIdPartition id;
@@ -18,7 +18,7 @@ final class Leadership {
     private final long wallAheadMs;
     private boolean over;
 
-    Leadership(LoopQueues here, String group, TopicIdPartition id, int leaderEpoch) {
+    QueueLeadership(LoopQueues here, String group, TopicIdPartition id, int leaderEpoch) {
         this.here = here;
         this.group = group;
         this.id = id;

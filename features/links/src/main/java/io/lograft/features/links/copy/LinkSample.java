@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param problems those of its coordinator; empty on other brokers
  * @param missedOffsets those that the source deleted before this broker had copied them
  */
-public record LinkFigures(
+public record LinkSample(
         String link,
         boolean paused,
         Map<String, Lag> topics,
@@ -27,7 +27,7 @@ public record LinkFigures(
         }
     }
 
-    static LinkFigures of(LinkFetcher link, Coordinator coordinator) {
+    static LinkSample of(LinkFetcher link, LinkCoordinator coordinator) {
         Map<String, Lag> topics = new TreeMap<>();
         for (PartitionCopy copy : link.partitions()) {
             MirrorPartition state = copy.progress().getState();
@@ -39,7 +39,7 @@ public record LinkFigures(
                             state.getLagUnknown()),
                     Lag::plus);
         }
-        return new LinkFigures(
+        return new LinkSample(
                 link.name(),
                 !link.isRunning(),
                 topics,

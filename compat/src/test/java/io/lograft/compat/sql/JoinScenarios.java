@@ -151,6 +151,7 @@ record JoinScenarios(SqlCluster cluster) {
         for (String table : List.of("passes", "pass_copies")) {
             cluster.rows("CREATE STREAM admitted AS " + JOIN.formatted(table));
             assertRefused("CSAS_ADMITTED", insert, "CREATE TABLE others WITH (kafka_topic='passes') AS " + UNTIMED);
+            assertRefused("without an aggregation, a column list", "INSERT INTO passes (id, door) " + FIRST_DOORS);
             cluster.rows("DROP STREAM admitted DELETE TOPIC");
         }
 

@@ -234,8 +234,11 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
         INSERT INTO patrons VALUES ('a', 'a');
         """);
         String in = "SELECT k FROM loans WHERE id IN (SELECT id FROM patrons)";
+        String like = "SELECT k FROM loans l JOIN patrons p ON l.id LIKE p.id";
         for (String query : List.of(
                 in,
+                like,
+                "SELECT k FROM loans WHERE id IN (SELECT tier FROM patrons)",
                 in + " EMIT CHANGES LIMIT 1",
                 "SELECT k FROM loans WHERE id NOT IN (SELECT id FROM patrons)",
                 "SELECT k FROM loans l WHERE EXISTS (SELECT 1 FROM patrons p WHERE p.id = l.id)",
@@ -247,7 +250,8 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
             assertTrue(error.contains("rows of patrons that are later"), query + ": " + error);
         }
         assertEquals(List.of("{'k':'x'}"), cluster.texts("SET 'sql.join.rows' = 'current';" + in));
-        assertEquals(List.of("{'k':'x'}"), cluster.texts("SELECT k FROM loans WHERE id IN (SELECT tier FROM patrons)"));
+        assertEquals(List.of("{'k':'x'}"), cluster.texts("SET 'sql.join.rows' = 'current';" + like));
+        assertEquals(List.of("{'k':'x'}"), cluster.texts("SET 'sql.dialect' = 'flink';" + like));
         assertEquals(List.of("{'id':'a'}"), cluster.texts("SELECT id FROM patrons WHERE id IN (SELECT id FROM loans)"));
     }
 

@@ -61,6 +61,16 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
                 : schema;
     }
 
+    /** The relation as a query reads it: with its pseudocolumns, and with a watermark if it is a stream. */
+    public static Schema sourceSchema(Relation relation) {
+        Schema.Builder schema = columns(relation);
+        relation.pseudocolumns().forEach(column -> schema.columnByMetadata(column.name(), column.dataType(), true));
+        if (!relation.table() && relation.pseudocolumns().contains(Pseudocolumn.ROWTIMESTAMP)) {
+            schema.watermark(Pseudocolumn.ROWTIMESTAMP.name(), "SOURCE_WATERMARK()");
+        }
+        return schema.build();
+    }
+
     @Override
     public List<String> listTables(String database) {
         return relations.names();
@@ -102,11 +112,6 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
 
     private CatalogTable source(Relation relation) {
         relations.access().use(Right.Operation.READ.on(relation.topic()));
-        Schema.Builder schema = columns(relation);
-        relation.pseudocolumns().forEach(column -> schema.columnByMetadata(column.name(), column.dataType(), true));
-        if (!relation.table() && relation.pseudocolumns().contains(Pseudocolumn.ROWTIMESTAMP)) {
-            schema.watermark(Pseudocolumn.ROWTIMESTAMP.name(), "SOURCE_WATERMARK()");
-        }
         Map<String, String> options = new HashMap<>(
                 Map.of("connector", RelationFactory.IDENTIFIER, RelationFactory.RELATION.key(), Json.write(relation)));
         String ends = relations.ends(relation.topic()).entrySet().stream()
@@ -117,7 +122,10 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         } else if (range == Range.NEW && !relation.table()) {
             options.put(RelationFactory.START.key(), ends);
         }
-        return CatalogTable.newBuilder().schema(schema.build()).options(options).build();
+        return CatalogTable.newBuilder()
+                .schema(sourceSchema(relation))
+                .options(options)
+                .build();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.lograft.sql.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.sql.connector.RelationFactory;
-import io.lograft.sql.operator.Operators;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
@@ -23,6 +22,10 @@ import org.apache.kafka.clients.admin.TopicDescription;
  * untimed and joined as of a time, whichever statement comes first. Thread-safe; hold the metastore's lock to note or forget a writer.
  */
 public final class TopicTimes {
+    private static final String KEEPS_HISTORY =
+            "a table keeps its history if INSERT INTO ... SELECT fills it from a stream,"
+                    + " without an aggregation, a column list or Flink's SQL, and if its retention is unlimited";
+
     private final Metastore metastore;
     private final Topics topics;
 
@@ -42,9 +45,10 @@ public final class TopicTimes {
         if (isUntimed(topics.existing(table.topic()))) {
             throw new SqlError(
                     "the table " + table.name()
-                            + " does not record when each of its rows changed or was deleted, because a query has computed the records of the topic "
-                            + table.topic() + ", so this join could match a row of another time;"
-                            + " join the tables or streams that it is made from, or for its current rows, first SET 'sql.join.rows' = 'current'");
+                            + " does not record when each of its rows changed or was deleted, because a query has written to the topic "
+                            + table.topic() + " without that history, so this join could match a row of another time; "
+                            + KEEPS_HISTORY
+                            + "; join a table that is filled in that way or the one that it is made from, or for its current rows, first SET 'sql.join.rows' = 'current'");
         }
     }
 
@@ -72,7 +76,8 @@ public final class TopicTimes {
                     .forEach(query -> joins.add(query.getKey()));
             if (!joins.isEmpty()) {
                 throw new SqlError("this query would not record when the rows of " + affected + " change, but "
-                        + String.join(", ", joins) + " joins them as of each record's time; write to another topic,"
+                        + String.join(", ", joins) + " joins them as of each record's time; " + KEEPS_HISTORY
+                        + "; use that form, write to another topic,"
                         + " or TERMINATE that join and start it again after SET 'sql.join.rows' = 'current'");
             }
         }
@@ -125,10 +130,9 @@ public final class TopicTimes {
         });
     }
 
-    /** Whether a query gives the deletions of its source to its sink, with the times that they have. */
-    public static boolean passesDeletions(String plan, Map<String, String> configuration) {
-        return Configuration.fromMap(configuration).get(Operators.TIMES_DELETIONS)
-                || plan.contains(Trailing.TOMBSTONE.column);
+    /** Whether a query passes on a stream's records that have no value. A query that reads a table makes its sink untimed anyway. */
+    public static boolean passesDeletions(String plan) {
+        return plan.contains(Trailing.TOMBSTONE.column);
     }
 
     /** The topic and all that its deletions reach, except those that are untimed already. */
@@ -139,7 +143,7 @@ public final class TopicTimes {
                 String sink = topicOf(query.sink());
                 if (query.active()
                         && query.sources().stream().map(this::topicOf).anyMatch(affected.get(i)::equals)
-                        && passesDeletions(query.plan(), query.configuration())
+                        && passesDeletions(query.plan())
                         && !affected.contains(sink)
                         && !isUntimed(sink)) {
                     affected.add(sink);

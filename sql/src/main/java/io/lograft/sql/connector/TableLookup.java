@@ -71,7 +71,8 @@ public final class TableLookup extends LookupFunction {
         timeField = projection.indexOf(Pseudocolumn.LOGRAFT_AS_OF);
         if (!IntStream.of(keyFields).allMatch(key -> IntStream.of(lookupFields).anyMatch(field -> field == key))) {
             throw new SqlError(
-                    "a join with the table " + relation.name() + " must compare its whole primary key with =");
+                    "a join with the table " + relation.name() + " must compare each column of its primary key with =;"
+                            + " if the same value is also compared with another of its columns, such as ROWKEY, compare that column with the key instead");
         }
     }
 

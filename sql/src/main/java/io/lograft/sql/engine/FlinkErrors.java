@@ -93,6 +93,10 @@ public final class FlinkErrors {
                 || message.startsWith("getTable(ObjectPath, long)")) {
             return "FOR SYSTEM_TIME AS OF cannot read a table's earlier rows; for the row as of each record's time, write FROM stream JOIN table ON ... without it";
         }
+        if (message.startsWith("Unsupported time travel expression")) {
+            return "FOR SYSTEM_TIME AS OF cannot take an expression such as PROCTIME(); without that clause, FROM stream JOIN table ON ... takes the row"
+                    + " as of each record's time, or the current row after SET 'sql.join.rows' = 'current'";
+        }
         if (message.startsWith("Querying an unbounded table")) {
             return "one of the query's tables has no end; add EMIT CHANGES";
         }

@@ -14,6 +14,7 @@ import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.KsqlDbLimits;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
+import io.lograft.sql.translate.TableChanges;
 import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.List;
@@ -69,8 +70,8 @@ record InsertQuery(Call call) {
         try {
             Translation translation = QueryTranslator.translate(insert.topQuery(), Target.TABLE, context);
             return Optional.of(translation)
-                    .filter(found ->
-                            !found.result().untimed() && hasKeyOf(table, new PersistentPlan(call, found).columns()));
+                    .filter(found -> found.result().changes() != TableChanges.OTHER
+                            && hasKeyOf(table, new PersistentPlan(call, found).columns()));
         } catch (SqlError notDerivable) {
             return Optional.empty();
         }

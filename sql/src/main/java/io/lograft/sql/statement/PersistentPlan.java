@@ -16,6 +16,7 @@ import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.translate.TableChanges;
 import io.lograft.sql.translate.Translation;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,30 +116,25 @@ final class PersistentPlan {
                         RelationFactory.NULL_KEYS,
                         call.session().followsKsqlDb() && translation.result().partitioned())
                 .option(RelationFactory.FUTURE_MS, futureMs(sink.topic()));
-        // If Flink cannot derive the key, it deletes a row before each update, and that deletion would have the time of
-        // writing.
-        if (sink.table()
-                && !translation.result().untimed()
-                && !translation.result().timesDeletions()
-                && !translation.sessions()) {
+        // If Flink cannot derive the key, it deletes a row before each update, and a reader could find the row missing.
+        if (translation.result().changes().keepsEveryRow() && !translation.sessions()) {
             descriptor.option(RelationFactory.ROWS_STAY, true);
         }
         String plan = FlinkErrors.translating(
                 translation.sql(),
                 () -> runnable(rows.insertInto(descriptor.build()).compilePlan()));
         timed = timesRecords(sink)
-                && !(TopicTimes.passesDeletions(plan, options)
+                && !(TopicTimes.passesDeletions(plan)
                         && sources.stream()
                                 .map(Relation::topic)
                                 .anyMatch(call.services().times()::isUntimed));
         return plan;
     }
 
-    /** A table's deletion has no value for a timestamp column. */
     private boolean timesRecords(Relation sink) {
         Translation.Result records = translation.result();
         return sink.table()
-                ? !records.computed() && !records.untimed()
+                ? records.changes() == TableChanges.UPSERTS
                 : records.trailing().contains(Trailing.TIME) || sink.time() != null;
     }
 

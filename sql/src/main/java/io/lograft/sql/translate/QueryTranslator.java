@@ -123,7 +123,7 @@ public final class QueryTranslator {
         if (timing.hasDefaultGrace()) {
             options.put(Translation.DEFAULT_GRACE.key(), "true");
         }
-        if (sink.timesDeletions()) {
+        if (sink.changes() == TableChanges.SELECTION) {
             options.put(Operators.TIMES_DELETIONS.key(), "true");
             // A mini-batch would merge the changes of a key, and has another operator.
             options.put(ExecutionConfigOptions.TABLE_EXEC_MINIBATCH_ENABLED.key(), "false");

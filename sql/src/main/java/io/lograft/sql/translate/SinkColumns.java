@@ -81,9 +81,7 @@ final class SinkColumns {
                 windowMs,
                 !select.partitions.isEmpty(),
                 Optional.ofNullable(scope.window).flatMap(Window::retention),
-                table && (aggregates || scope.sources.stream().limit(1).noneMatch(Source::isStream)),
-                table && !(expressions.context.exact && timesEveryChange()),
-                table && timesDeletions());
+                table ? changes() : TableChanges.OTHER);
     }
 
     private List<String> forStream() {
@@ -273,7 +271,7 @@ final class SinkColumns {
             if (keepsTime()) {
                 addTrailing(
                         Trailing.TIME,
-                        timesDeletions()
+                        changes() == TableChanges.SELECTION
                                 ? Sql.of(select, scope.sources.get(0).field(Pseudocolumn.LOGRAFT_AS_OF))
                                 : time(this::givesTime));
             }
@@ -337,25 +335,18 @@ final class SinkColumns {
                                 && (ksqlDb || source.relation().pseudocolumns().contains(Pseudocolumn.ROWTIME)));
     }
 
-    /** Whether the result only filters and projects one table, so that each change has one record as its cause. */
-    private boolean timesDeletions() {
-        return expressions.context.exact
-                && !aggregates
-                && scope.sources.size() == 1
-                && scope.sources.get(0).isTable()
-                && isPlainAndTimed();
-    }
-
-    /**
-     * Whether each record of the result has the time of its cause. A row that is retracted from a join or an aggregation has only its old
-     * time, and two tables are not read in the order of their times.
-     */
-    private boolean timesEveryChange() {
-        return timesDeletions()
-                || (isPlainAndTimed()
-                        && scope.sources.get(0).isStream()
-                        && select.having == null
-                        && IntStream.range(1, scope.sources.size()).allMatch(this::joinsWithoutRetractions));
+    private TableChanges changes() {
+        if (!expressions.context.exact || !isPlainAndTimed()) {
+            return TableChanges.OTHER;
+        }
+        if (scope.sources.get(0).isTable()) {
+            return !aggregates && scope.sources.size() == 1 ? TableChanges.SELECTION : TableChanges.OTHER;
+        }
+        if (select.having != null
+                || !IntStream.range(1, scope.sources.size()).allMatch(this::joinsWithoutRetractions)) {
+            return TableChanges.OTHER;
+        }
+        return aggregates ? TableChanges.TOTALS : TableChanges.UPSERTS;
     }
 
     private boolean isPlainAndTimed() {

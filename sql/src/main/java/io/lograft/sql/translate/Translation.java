@@ -45,9 +45,7 @@ public record Translation(
      * @param windowMs see {@link Layout#windowMs}
      * @param partitioned whether PARTITION BY gives the key
      * @param retention that its window asks for
-     * @param computed whether it is a table whose rows depend on the order in which the query has read its input
-     * @param untimed whether it is a table whose records may lack the time of the change that caused them
-     * @param timesDeletions see {@link Operators#TIMES_DELETIONS}
+     * @param changes {@code OTHER} unless it is a table
      */
     public record Result(
             List<String> keys,
@@ -55,10 +53,8 @@ public record Translation(
             @Nullable Long windowMs,
             boolean partitioned,
             Optional<Duration> retention,
-            boolean computed,
-            boolean untimed,
-            boolean timesDeletions) {
-        static final Result NONE = new Result(List.of(), List.of(), null, false, Optional.empty(), false, false, false);
+            TableChanges changes) {
+        static final Result NONE = new Result(List.of(), List.of(), null, false, Optional.empty(), TableChanges.OTHER);
     }
 
     public Translation withOperators(Map<String, String> options) {

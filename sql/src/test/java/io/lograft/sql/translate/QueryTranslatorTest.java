@@ -183,20 +183,37 @@ final class QueryTranslatorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            SELECT * FROM t WHERE id > 1                                           | false
-            SELECT k, LATEST_BY_OFFSET(v) FROM s GROUP BY k                        | false
-            SELECT name, COUNT(*) FROM s JOIN t ON v = id GROUP BY name            | false
-            SELECT s.k, COUNT(*) FROM s JOIN r WITHIN 1 HOUR ON s.k = r.k GROUP BY s.k | false
-            SELECT s.k, COUNT(*) FROM s LEFT JOIN r ON s.k = r.k GROUP BY s.k      | true
-            SELECT k, SUM(v) FROM s GROUP BY k HAVING SUM(v) > 0                   | true
-            SELECT k, SUM(v) AS n FROM s GROUP BY k ORDER BY n LIMIT 3             | true
-            SELECT DISTINCT id, name FROM t                                        | true
-            SELECT * FROM t WHERE id IN (SELECT uid FROM u)                        | true
-            SELECT name, COUNT(*) FROM t GROUP BY name                             | true
-            SELECT id, other FROM t JOIN u ON id = uid                             | true
+            SELECT * FROM t WHERE id > 1                                           | SELECTION
+            SELECT k, LATEST_BY_OFFSET(v) FROM s GROUP BY k                        | TOTALS
+            SELECT name, COUNT(*) FROM s JOIN t ON v = id GROUP BY name            | TOTALS
+            SELECT s.k, COUNT(*) FROM s JOIN r WITHIN 1 HOUR ON s.k = r.k GROUP BY s.k | TOTALS
+            SELECT s.k, COUNT(*) FROM s LEFT JOIN r ON s.k = r.k GROUP BY s.k      | OTHER
+            SELECT k, SUM(v) FROM s GROUP BY k HAVING SUM(v) > 0                   | OTHER
+            SELECT k, SUM(v) AS n FROM s GROUP BY k ORDER BY n LIMIT 3             | OTHER
+            SELECT DISTINCT id, name FROM t                                        | OTHER
+            SELECT * FROM t WHERE id IN (SELECT uid FROM u)                        | OTHER
+            SELECT name, COUNT(*) FROM t GROUP BY name                             | OTHER
+            SELECT id, other FROM t JOIN u ON id = uid                             | OTHER
             """)
-    void aTableIsUntimedIfAJoinOrAnAggregationCanRetractItsRows(String query, boolean untimed) {
-        assertEquals(untimed, translate(query, Target.TABLE).result().untimed());
+    void onlyAPlainAggregationOfStreamsDeletesNoRow(String query, TableChanges changes) {
+        assertEquals(changes, translate(query, Target.TABLE).result().changes());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    SELECT v, k FROM s WHERE v > 0     | false | UPSERTS
+    SELECT v, k FROM s                 | true  | OTHER
+    SELECT v, MAX(k) FROM s GROUP BY v | false | TOTALS
+    """)
+    void onlyAStreamsRecordsGiveATableItsHistory(String query, boolean expires, TableChanges changes) {
+        Context context = new Context(QueryTranslatorTest::find, false, LocalFlink::open)
+                .filling(find("t").orElseThrow())
+                .withExpiringResult(expires);
+        assertEquals(
+                changes,
+                QueryTranslator.translate(parse(query), Target.TABLE, context)
+                        .result()
+                        .changes());
     }
 
     @ParameterizedTest

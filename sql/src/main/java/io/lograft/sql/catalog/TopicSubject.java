@@ -83,7 +83,7 @@ public record TopicSubject(SchemaRegistry registry, String topic, boolean key) i
                     .type();
         }
         if (key
-                ? encoding.layout().ksqlDb() && encoding.format() != Format.PROTOBUF
+                ? encoding.layout().readsKeyAsOneColumn() && encoding.format() != Format.PROTOBUF
                 : encoding.layout().unwrapped()) {
             return List.of(Column.of(
                     key ? "ROWKEY" : "ROWVAL", SchemaTypes.logical(type), key ? Column.Role.KEY : Column.Role.VALUE));

@@ -160,7 +160,7 @@ record RelationSink(
             if (isDeleted(row)
                     && relation.table()
                     && !timesDeletions
-                    && !relation.value().layout().ksqlDb()) {
+                    && !relation.value().layout().deletesAtTimeOfRow()) {
                 return null;
             }
             return time >= 0 && !row.isNullAt(time) && row.getLong(time) >= 0 ? row.getLong(time) : null;

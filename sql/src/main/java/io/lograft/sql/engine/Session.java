@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lograft.base.text.Values;
 import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.translate.Dialect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -148,8 +149,9 @@ public record Session(
         return choice(OFFSET_RESET).equals("earliest") ? TopicCatalog.Range.ALL : TopicCatalog.Range.NEW;
     }
 
-    public boolean followsKsqlDb() {
-        return choice(SEMANTICS).equals("ksqldb");
+    /** The semantics of translated statements. */
+    public Dialect dialect() {
+        return Dialect.valueOf(choice(SEMANTICS).toUpperCase(Locale.ROOT));
     }
 
     /** Whether a stream-table join takes a key's current row, instead of the one as of the record's time. */
@@ -163,7 +165,8 @@ public record Session(
                 .filter(zone -> !zone.matches("(Etc/)?(UTC|GMT)([+-]00:00)?"));
     }
 
-    public boolean isFlinkDialect() {
+    /** Whether queries go to Flink untranslated. */
+    public boolean isFlinkSql() {
         return choice(DIALECT).equals("flink");
     }
 

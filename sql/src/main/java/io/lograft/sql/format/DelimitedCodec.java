@@ -49,7 +49,7 @@ final class DelimitedCodec implements Codec {
         this.type = type;
         this.delimiter = new String(String.valueOf(encoding.delimiter()).getBytes(UTF_8), ISO_8859_1);
         this.skipsBlanks = encoding.layout().skipsBlanks();
-        this.epochTimes = encoding.layout().ksqlDb();
+        this.epochTimes = encoding.layout().writesTimesAsNumbers();
         typed = flink.apply(new RowType(type.getFields().stream()
                 .map(field -> epochTimes && field.getType().is(LogicalTypeFamily.DATETIME)
                         ? new RowType.RowField(field.getName(), new BigIntType())

@@ -23,7 +23,7 @@ final class JsonCodec implements Codec {
         bare = key ? type.getFieldCount() == 1 : layout.unwrapped();
         rowReader = new JsonReader("it", type);
         reader = bare ? new JsonReader("it", type.getTypeAt(0)) : rowReader;
-        writer = new JsonWriter(bare ? type.getTypeAt(0) : type, layout.ksqlDb());
+        writer = new JsonWriter(bare ? type.getTypeAt(0) : type, layout.writesTimesAsNumbers());
     }
 
     @Override

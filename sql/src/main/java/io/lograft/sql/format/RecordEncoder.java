@@ -57,9 +57,7 @@ public final class RecordEncoder {
             return writer::write;
         }
         // A JSON value repeats the key columns, for consumers that look only at values.
-        int[] values = encoding.format() == Format.JSON
-                        && !encoding.layout().ksqlDb()
-                        && !encoding.layout().unwrapped()
+        int[] values = encoding.format() == Format.JSON && encoding.layout().repeatsKeyInValue()
                 ? relation.indexes(Role.KEY, Role.VALUE)
                 : relation.indexes(Role.VALUE);
         int[] indexes = key ? keyIndexes : values;

@@ -66,7 +66,7 @@ public final class RegistryWriter {
         int[] own = key ? relation.formattedKey() : relation.indexes(Role.VALUE);
         this.registry = registry;
         unwrapped = encoding.layout().unwrapped();
-        skipsNulls = encoding.layout().ksqlDb();
+        skipsNulls = encoding.layout().skipsRefusedNulls();
         subject = subject(relation.topic(), key);
         id = encoding.schemaId();
         language = encoding.format().language();
@@ -119,9 +119,8 @@ public final class RegistryWriter {
                 : encoding.schemaName();
         return SchemaTypes.struct(
                         columns,
-                        !(encoding.format() == Format.PROTOBUF
-                                        && encoding.layout().ksqlDb())
-                                || encoding.layout().optionalFields())
+                        encoding.format() != Format.PROTOBUF
+                                || encoding.layout().keepsProtobufNulls())
                 .with(DataType.Notes.NONE.withName(name));
     }
 

@@ -58,7 +58,7 @@ record Call(Services services, Statement statement, Session session, Relations r
         });
         return new Context(
                         relations::find,
-                        session.followsKsqlDb(),
+                        session.dialect(),
                         () -> services.planner().open(session.setup(), relations, TopicCatalog.Range.ALL, Map.of()))
                 .joiningCurrentRows(session.joinsCurrentRows());
     }

@@ -49,14 +49,14 @@ final class Create {
         topics = call.services().topics();
         name = Words.text(create.identifier());
         table = create.kind.getType() == DialectParser.TABLE;
-        with = new WithClause(create.properties(), call.session().followsKsqlDb());
+        with = new WithClause(create.properties(), call.session().dialect());
     }
 
     void execute() throws IOException {
         if (name.length() > NAME_LENGTH_MAX || name.isBlank()) {
             throw new SqlError(create.identifier(), "a name has 1 to " + NAME_LENGTH_MAX + " characters");
         }
-        if (with.followsKsqlDb()
+        if (with.dialect().enforcesKsqlDbLimits()
                 && create.REPLACE() != null
                 && (create.SOURCE() != null
                         || metastore
@@ -123,7 +123,9 @@ final class Create {
         List<Column> columns = source.columns();
         warnings.addAll(call.relations().notices());
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
-                && (columns.isEmpty() || !with.followsKsqlDb() || source.value().format() != Format.JSON)) {
+                && (columns.isEmpty()
+                        || !with.dialect().allowsOnlyKeyColumns()
+                        || source.value().format() != Format.JSON)) {
             throw new SqlError(
                     create.identifier(),
                     call.relations().notices().stream()
@@ -161,7 +163,7 @@ final class Create {
                 QueryTranslator.translate(create.topQuery(), table ? Target.TABLE : Target.STREAM, context());
         PersistentPlan plan = new PersistentPlan(call, translation);
         List<Column> columns = plan.columns();
-        if (with.followsKsqlDb()) {
+        if (with.dialect().enforcesKsqlDbLimits()) {
             columns.stream()
                     .filter(column -> column.role() == Role.KEY)
                     .forEach(key -> KsqlDbLimits.requireKeyType(create.topQuery(), key.logicalType()));

@@ -83,12 +83,12 @@ public final class Executor {
 
     private static Session execute(Call call) throws IOException, CommandFailure {
         Statement statement = call.statement();
-        if (statement.namesFlinkConnector() || (call.session().isFlinkDialect() && statement.isQuery())) {
+        if (statement.namesFlinkConnector() || (call.session().isFlinkSql() && statement.isQuery())) {
             return new FlinkStatement(call).execute();
         }
         StatementContext tree;
         try {
-            tree = (call.session().followsKsqlDb() ? statement.inUpperCase() : statement).parse();
+            tree = call.session().dialect().parse(statement);
         } catch (SqlError.Syntax ours) {
             statement.usingInCreate().ifPresent(using -> {
                 throw new SqlError(

@@ -57,9 +57,7 @@ record FlinkStatement(Call call) {
                 : OptionalLong.empty();
         Translation translation = Translation.verbatim(statement.verbatim(push ? emit : end), limit, push)
                 .withOperators(
-                        call.session().isFlinkDialect()
-                                ? Map.of(PlannerRules.JOINS_CURRENT_ROWS.key(), "true")
-                                : Map.of());
+                        call.session().isFlinkSql() ? Map.of(PlannerRules.JOINS_CURRENT_ROWS.key(), "true") : Map.of());
         if (!call.access().isAdministrator()) {
             // A mistyped statement is reported as such.
             Planner.checkSyntax(translation.sql());
@@ -94,7 +92,7 @@ record FlinkStatement(Call call) {
                 .mapToObj(statement::word)
                 .distinct()
                 .toList();
-        if (!different.isEmpty() && !call.session().isFlinkDialect()) {
+        if (!different.isEmpty() && !call.session().isFlinkSql()) {
             call.out().warning("this is read as Flink SQL, with Flink's meaning of " + String.join(", ", different));
         }
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** INSERT INTO ... SELECT: a persistent query, or in batch mode one run over the existing records. */
 record InsertQuery(Call call) {
     void execute(InsertQueryContext insert) throws IOException {
-        if (call.session().followsKsqlDb()
+        if (call.session().dialect().enforcesKsqlDbLimits()
                 && call.relations()
                         .find(Words.text(insert.objectName()))
                         .filter(Relation::table)

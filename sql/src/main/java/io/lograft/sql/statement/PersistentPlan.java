@@ -89,7 +89,7 @@ final class PersistentPlan {
 
     /** The plan that writes the result to the relation. */
     String into(Relation sink) {
-        List<Column> columns = call.session().followsKsqlDb() ? byRole(sink) : columns();
+        List<Column> columns = call.session().dialect().matchesInsertedColumnsByRole() ? byRole(sink) : columns();
         Table ordered = columns.equals(columns())
                 ? result()
                 : result().select(Stream.concat(
@@ -114,7 +114,8 @@ final class PersistentPlan {
                 .option(RelationFactory.STAMPS, sink.time() != null)
                 .option(
                         RelationFactory.NULL_KEYS,
-                        call.session().followsKsqlDb() && translation.result().partitioned())
+                        call.session().dialect().writesKeysOfNulls()
+                                && translation.result().partitioned())
                 .option(RelationFactory.FUTURE_MS, futureMs(sink.topic()));
         // If Flink cannot derive the key, it deletes a row before each update, and a reader could find the row missing.
         if (translation.result().changes().keepsEveryRow() && !translation.sessions()) {

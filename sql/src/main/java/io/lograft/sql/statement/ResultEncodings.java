@@ -16,7 +16,7 @@ record ResultEncodings(Relations relations, WithClause with, String topic) {
         List<Column> formatted = columns.stream()
                 .filter(column -> windowMs == null || !Relation.isWindowBound(column.name()))
                 .toList();
-        Encoding inherited = first().filter(source -> with.followsKsqlDb())
+        Encoding inherited = first().filter(source -> with.dialect().inheritsEveryFormat())
                 .map(Relation::key)
                 .filter(key -> key.format() != Format.NONE)
                 .orElse(Encoding.of(SourceColumns.keyFormat(formatted)));
@@ -30,7 +30,8 @@ record ResultEncodings(Relations relations, WithClause with, String topic) {
                                 || source.value().format().usesRegistry())
                         .map(Relation::value)
                         .filter(value -> !value.format().isDebezium()
-                                && (value.format() != Format.KAFKA || with.followsKsqlDb()))
+                                && (value.format() != Format.KAFKA
+                                        || with.dialect().inheritsEveryFormat()))
                         .orElse(Encoding.of(Format.JSON))),
                 false);
     }

@@ -38,7 +38,8 @@ final class SourceColumns {
                 ? named.with(named.layout().asInferred())
                 : infers && !with.namesFormat("value") ? values.latest().orElse(named) : named;
 
-        Encoding namedKey = with.key(Encoding.of(with.followsKsqlDb() ? Format.KAFKA : keyFormat(columns)));
+        Encoding namedKey =
+                with.key(Encoding.of(with.dialect().defaultsToKafkaKeys() ? Format.KAFKA : keyFormat(columns)));
         boolean findsKey = table
                 && !has(Role.KEY)
                 && !with.namesFormat("key")

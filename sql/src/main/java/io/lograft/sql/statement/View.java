@@ -23,14 +23,13 @@ record View(Call call) {
                 .orElse(count);
         boolean createsView = statement.word(0).equals("CREATE")
                 && IntStream.rangeClosed(1, 2).anyMatch(i -> statement.word(i).equals("VIEW"));
-        if (!createsView || as >= count - 1 || call.session().isFlinkDialect()) {
+        if (!createsView || as >= count - 1 || call.session().isFlinkSql()) {
             return Optional.empty();
         }
         Statement body = new Statement(statement.tokens().subList(as + 1, count));
         SelectStatementContext select;
         try {
-            if (!((call.session().followsKsqlDb() ? body.inUpperCase() : body).parse()
-                    instanceof SelectStatementContext parsed)) {
+            if (!(call.session().dialect().parse(body) instanceof SelectStatementContext parsed)) {
                 return Optional.empty();
             }
             select = parsed;

@@ -12,6 +12,7 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.Dialect;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -52,11 +53,10 @@ final class WithClause {
 
     private final Map<String, PropertyContext> properties = new HashMap<>();
 
-    private final boolean ksqlDb;
+    private final Dialect dialect;
 
-    /** @param ksqlDb whether formats and their defaults are ksqlDB's */
-    WithClause(@Nullable PropertiesContext node, boolean ksqlDb) {
-        this.ksqlDb = ksqlDb;
+    WithClause(@Nullable PropertiesContext node, Dialect dialect) {
+        this.dialect = dialect;
         if (node != null) {
             Words.properties(node).forEach((typed, property) -> {
                 String name =
@@ -89,8 +89,8 @@ final class WithClause {
         return name;
     }
 
-    boolean followsKsqlDb() {
-        return ksqlDb;
+    Dialect dialect() {
+        return dialect;
     }
 
     Optional<Integer> partitions() {
@@ -143,13 +143,16 @@ final class WithClause {
         refuseIf("window_type", keyless, "a window is part of a key; declare the key's columns");
         refuseIf(
                 "key_format",
-                ksqlDb
+                dialect.enforcesKsqlDbLimits()
                         && derived
                         && keyless
                         && !get("key_format", WithClause::format).equals(Optional.of(Format.NONE)),
                 "the result has no key");
         for (String part : List.of("key", "value")) {
-            refuseIf(part + "_format", ksqlDb && properties.containsKey("format"), "format names it already");
+            refuseIf(
+                    part + "_format",
+                    dialect.enforcesKsqlDbLimits() && properties.containsKey("format"),
+                    "format names it already");
         }
     }
 
@@ -158,7 +161,7 @@ final class WithClause {
         for (Column column : columns) {
             refuseIf(
                     column.role().name().toLowerCase(Locale.ROOT) + "_schema_id",
-                    ksqlDb,
+                    dialect.enforcesKsqlDbLimits(),
                     "the schema gives the columns, so do not list " + column.name());
         }
     }
@@ -202,7 +205,10 @@ final class WithClause {
                 && format != Format.DELIMITED
                 && format != Format.KAFKA;
         return new Encoding(
-                        format == Format.AVRO && (schemaName.isPresent() || unwrapped || (ksqlDb && schema.isEmpty()))
+                        format == Format.AVRO
+                                        && (schemaName.isPresent()
+                                                || unwrapped
+                                                || (dialect.alwaysRegistersAvro() && schema.isEmpty()))
                                 ? Format.AVRO_SR
                                 : format,
                         get(part + "_delimiter", WithClause::delimiter)
@@ -215,7 +221,7 @@ final class WithClause {
                         null)
                 .with(new Layout(
                         unwrapped,
-                        ksqlDb,
+                        dialect.writesKsqlDbRecords(),
                         false,
                         null,
                         get(part + "_protobuf_nullable_representation", text -> isOptional(text, format))

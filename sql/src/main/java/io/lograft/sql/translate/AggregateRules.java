@@ -146,14 +146,15 @@ final class AggregateRules {
         boolean ofTable = f.expressions.scope.sources.stream().allMatch(Scope.Source::isTable);
         return orZero(
                 f,
-                f.ksqlDb && ofTable && f.call.over() == null
+                f.dialect.sumsNoValuesToZero() && ofTable && f.call.over() == null
                         ? f.sql("`$SUM0`(" + f.quantifier(), f.arg(0), ")")
                         : f.unchanged());
     }
 
     /** The plans of 0.2.0 follow ksqlDB, whose STDDEV_SAMP is the variance. */
     private static Sql deviation(Invocation f) {
-        boolean variance = f.ksqlDb && !f.expressions.context.exact && f.name.equals("STDDEV_SAMP");
+        boolean variance =
+                f.dialect.overridesFlinkFunctions() && !f.expressions.context.exact && f.name.equals("STDDEV_SAMP");
         return storedOrZero(f, f.sql(variance ? "VAR_SAMP(" : "STDDEV_SAMP(", real(f, 0), ")"));
     }
 
@@ -164,13 +165,13 @@ final class AggregateRules {
 
     /** In ksqlDB, the sum of no values is 0. */
     private static Sql orZero(Invocation f, Sql aggregate) {
-        return f.ksqlDb && f.call.over() == null && f.call.expression() == null
+        return f.dialect.sumsNoValuesToZero() && f.call.over() == null && f.call.expression() == null
                 ? f.sql("COALESCE(", aggregate, ", 0)")
                 : aggregate;
     }
 
     private static Sql real(Invocation f, int index) {
-        if (f.ksqlDb
+        if (f.dialect.checksOperandTypes()
                 && f.typing
                         .of(f.arg(index))
                         .filter(type -> !type.is(LogicalTypeFamily.NUMERIC))

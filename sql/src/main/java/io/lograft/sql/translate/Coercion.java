@@ -45,7 +45,7 @@ record Coercion(Context context) {
         }
         // Flink drops a time's milliseconds, and rounds a timestamp before 1970 up.
         boolean toTime = to.get().is(LogicalTypeRoot.TIME_WITHOUT_TIME_ZONE);
-        if (!context.ksqlDb && (toTime || to.get().is(LogicalTypeRoot.DATE))) {
+        if (!context.dialect.usesLibraryCasts() && (toTime || to.get().is(LogicalTypeRoot.DATE))) {
             Optional<LogicalType> known = typing.of(value);
             Sql exact = typing.typed(cast, "CAST", Types.loose(to.get()), List.of(value));
             if (known.filter(from -> from.is(LogicalTypeRoot.TIMESTAMP_WITHOUT_TIME_ZONE))
@@ -56,10 +56,11 @@ record Coercion(Context context) {
                 return typing.known(Sql.of(cast, "COALESCE(", exact, ",", result, ")"), to.get());
             }
         }
-        Optional<LogicalType> from = context.ksqlDb || target.equals("STRING") || target.contains("ROW<")
-                ? typing.of(value)
-                : Optional.empty();
-        if (from.isPresent() && (context.ksqlDb || differsInFlink(from.get(), to.get()))) {
+        Optional<LogicalType> from =
+                context.dialect.usesLibraryCasts() || target.equals("STRING") || target.contains("ROW<")
+                        ? typing.of(value)
+                        : Optional.empty();
+        if (from.isPresent() && (context.dialect.usesLibraryCasts() || differsInFlink(from.get(), to.get()))) {
             if (!isCastable(from.get(), to.get())) {
                 throw new SqlError(
                         cast, "there is no cast from " + Types.shown(from.get()) + " to " + Types.shown(to.get()));
@@ -173,10 +174,12 @@ record Coercion(Context context) {
                 .filter(value -> !typing.isNull(value)
                         && !(parsesLiterals && typing.text(value).isPresent()))
                 .toList();
-        if (context.ksqlDb && values.size() > 1 && values.stream().allMatch(typing::isNull)) {
+        if (context.dialect.checksOperandTypes()
+                && values.size() > 1
+                && values.stream().allMatch(typing::isNull)) {
             throw new SqlError(node, "values that are all NULL have no type; use CAST(NULL AS ...)");
         }
-        boolean plain = !context.ksqlDb
+        boolean plain = !context.dialect.checksOperandTypes()
                 && deciding.size() == values.size()
                 && values.stream()
                         .anyMatch(value -> typing.evident(value)
@@ -194,7 +197,7 @@ record Coercion(Context context) {
         for (Sql value : deciding) {
             LogicalType type = typing.of(value).orElseThrow();
             Optional<LogicalType> merged = merge(common, type);
-            if (merged.isEmpty() && context.ksqlDb) {
+            if (merged.isEmpty() && context.dialect.checksOperandTypes()) {
                 throw new SqlError(
                         node, Types.shown(common) + " and " + Types.shown(type) + " have no common type; use CAST");
             }
@@ -234,7 +237,7 @@ record Coercion(Context context) {
             var unused = Casts.cast(type, text);
             return context.typing.typed(node, "CAST", type, List.of(literal));
         } catch (IllegalArgumentException | DateTimeException malformed) {
-            if (!context.ksqlDb) {
+            if (!context.dialect.checksOperandTypes()) {
                 return literal;
             }
             throw new SqlError(node, Values.shown(text) + " is not " + Types.shown(type));

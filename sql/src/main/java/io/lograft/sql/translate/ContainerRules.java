@@ -35,7 +35,10 @@ final class ContainerRules {
                         f -> f.commonArgs(false).stream()
                                 .reduce((first, second) -> f.library(f.name, List.of(first, second)))
                                 .orElseThrow()));
-        Rule.put(rules, "ARRAY_CONTAINS ARRAY_EXCEPT ARRAY_INTERSECT", Rule.libraryIf(f -> f.ksqlDb));
+        Rule.put(
+                rules,
+                "ARRAY_CONTAINS ARRAY_EXCEPT ARRAY_INTERSECT",
+                Rule.libraryIf(f -> f.dialect.overridesFlinkFunctions()));
         rules.put("ARRAY_LENGTH", new Rule(1, 1, f -> f.sql("CARDINALITY(", f.arg(0), ")")));
         rules.put(
                 "ARRAY_JOIN",

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Context {
     final Function<String, Optional<Relation>> relations;
 
-    /** Whether ksqlDB's result is wanted where it differs from standard SQL's, or from what earlier releases gave. */
-    final boolean ksqlDb;
+    final Dialect dialect;
 
     final Set<String> notices = new LinkedHashSet<>();
     final Typing typing;
@@ -36,9 +35,9 @@ public final class Context {
 
     /** @param flink is asked at most once, and only if a type is needed that is not evident */
     public Context(
-            Function<String, Optional<Relation>> relations, boolean ksqlDb, Supplier<TableEnvironmentInternal> flink) {
+            Function<String, Optional<Relation>> relations, Dialect dialect, Supplier<TableEnvironmentInternal> flink) {
         this.relations = relations;
-        this.ksqlDb = ksqlDb;
+        this.dialect = dialect;
         typing = new Typing(flink);
     }
 

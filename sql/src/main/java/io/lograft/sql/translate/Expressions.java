@@ -336,7 +336,7 @@ final class Expressions extends DialectBaseVisitor<Sql> {
         Sql length = Sql.of(element, "CARDINALITY(", whole, ") + 1");
         if (element.expression().getText().matches("-[0-9]+")) {
             index = Sql.of(element, length, index);
-        } else if (context.ksqlDb
+        } else if (context.dialect.overridesFlinkFunctions()
                 && !(Scope.unwrap(element.expression()) instanceof LiteralContext)
                 && typing.is(whole, LogicalTypeFamily.COLLECTION)) {
             index = Sql.of(element, "CAST(CASE WHEN", index, "< 0 THEN", length, "ELSE 0 END +", index, "AS INT)");

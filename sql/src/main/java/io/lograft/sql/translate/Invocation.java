@@ -28,7 +28,7 @@ final class Invocation {
     final CallContext call;
     final Expressions expressions;
     final Typing typing;
-    final boolean ksqlDb;
+    final Dialect dialect;
     final String name;
     private final Map<Integer, Sql> arguments = new HashMap<>();
 
@@ -36,7 +36,7 @@ final class Invocation {
         this.call = call;
         this.expressions = expressions;
         typing = expressions.context.typing;
-        ksqlDb = expressions.context.ksqlDb;
+        dialect = expressions.context.dialect;
         name = Words.upper(call.identifier());
     }
 

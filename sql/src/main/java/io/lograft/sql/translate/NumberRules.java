@@ -19,7 +19,7 @@ final class NumberRules {
                 new Rule(
                         4,
                         5,
-                        f -> f.ksqlDb && f.count() == 5
+                        f -> f.dialect.overridesFlinkFunctions() && f.count() == 5
                                 ? f.sql("GEO_DISTANCE(", f.args().subList(0, 4), ", COALESCE(", f.arg(4), ", 'KM'))")
                                 : f.unchanged()));
         rules.put(
@@ -27,13 +27,13 @@ final class NumberRules {
         rules.put("RANDOM", new Rule(0, 0, f -> f.sql("RAND()")));
         rules.put("GREATEST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MAX(ARRAY[", f.commonArgs(true), "])")));
         rules.put("LEAST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MIN(ARRAY[", f.commonArgs(true), "])")));
-        rules.put("LOG", Rule.libraryIf(f -> f.ksqlDb && f.count() == 2));
+        rules.put("LOG", Rule.libraryIf(f -> f.dialect.overridesFlinkFunctions() && f.count() == 2));
         rules.put(
                 "SIGN",
                 new Rule(
                         1,
                         1,
-                        f -> f.ksqlDb
+                        f -> f.dialect.overridesFlinkFunctions()
                                 ? f.sql(f.expressions.context.lenientCast(), f.unchanged(), "AS INT)")
                                 : f.unchanged()));
         rules.put("TRUNC", new Rule(1, 2, NumberRules::scaled));
@@ -44,7 +44,7 @@ final class NumberRules {
                 new Rule(
                         1,
                         2,
-                        f -> f.ksqlDb
+                        f -> f.dialect.overridesFlinkFunctions()
                                 ? scaled(f)
                                 : f.sql(
                                         "ROUND(CASE WHEN ABS(",

@@ -114,7 +114,9 @@ record Predicates(Expressions expressions, Context context) {
     }
 
     private Sql decided(ParserRuleContext node, Sql test, boolean negated) {
-        Sql result = context.ksqlDb && !isJoinCondition(node) ? Sql.of(node, "((", test, ") IS TRUE)") : test;
+        Sql result = context.dialect.comparesNullAsFalse() && !isJoinCondition(node)
+                ? Sql.of(node, "((", test, ") IS TRUE)")
+                : test;
         return context.typing.known(negated ? Sql.of(node, "(NOT", result, ")") : result, new BooleanType());
     }
 
@@ -137,10 +139,10 @@ record Predicates(Expressions expressions, Context context) {
                             ? typing.narrow(node, given.get(i))
                             : comparedTo(parts.get(i), given.get(i), parts.get(other), given.get(other)));
         }
-        if (context.ksqlDb && values.stream().anyMatch(typing::isNull)) {
+        if (context.dialect.checksOperandTypes() && values.stream().anyMatch(typing::isNull)) {
             throw new SqlError(node, "a comparison with NULL is never true; use IS NULL or IS NOT NULL");
         }
-        if (context.ksqlDb
+        if (context.dialect.checksOperandTypes()
                 && orders
                 && typing.of(values.get(0))
                         .filter(type -> type.is(LogicalTypeFamily.CONSTRUCTED) || type.is(LogicalTypeRoot.BOOLEAN))
@@ -163,7 +165,8 @@ record Predicates(Expressions expressions, Context context) {
                                 .anyMatch(value -> typing.text(value).isEmpty()
                                         && typing.is(value, LogicalTypeFamily.CHARACTER_STRING))
                 ? values
-                : new Coercion(context).common(node, values, timeOfDay || (context.ksqlDb && times));
+                : new Coercion(context)
+                        .common(node, values, timeOfDay || (context.dialect.checksOperandTypes() && times));
     }
 
     /** An ISO 8601 string beside a time is that time. */

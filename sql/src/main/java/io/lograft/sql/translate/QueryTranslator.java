@@ -65,7 +65,7 @@ public final class QueryTranslator {
         this.context = context;
         timing = new Timing(
                 top.emit != null || (target != Target.CLIENT && target != Target.VIEW),
-                !context.ksqlDb && context.exact);
+                context.dialect.requiresGracePeriod() && context.exact);
     }
 
     public static Translation translate(TopQueryContext query, Target target, Context context) {
@@ -130,7 +130,7 @@ public final class QueryTranslator {
             // A key's changes stay in order, and this operator would not recognize a deleted row with its new time.
             options.put(ExecutionConfigOptions.TABLE_EXEC_SINK_UPSERT_MATERIALIZE.key(), "NONE");
         }
-        if (context.ksqlDb && timing.push) {
+        if (context.dialect.emitsLikeKafkaStreams() && timing.push) {
             options.put(Operators.HOP_START_MIN.key(), "0");
             options.put(Operators.KEEPS_EMPTY_GROUPS.key(), Boolean.toString(aggregatesTable && selects == 1));
             options.put(Operators.ROWS_STAY.key(), Boolean.toString(windowsStay && selects == 1));
@@ -223,7 +223,7 @@ public final class QueryTranslator {
         Sql from = select.source() == null
                 ? Sql.EMPTY
                 : Sql.of(select.source(), "FROM", new From(select, scope, expressions, timing).translate());
-        scope.joinKey = context.ksqlDb ? JoinKey.of(select, expressions) : null;
+        scope.joinKey = context.dialect.keysJoinsByComparedValue() ? JoinKey.of(select, expressions) : null;
         Sql where =
                 select.where == null ? Sql.EMPTY : Sql.of(select.where, "WHERE", expressions.narrowed(select.where));
         window(select, scope);
@@ -295,7 +295,7 @@ public final class QueryTranslator {
             timing.sessions |= window.isSession();
             windowsStay = !window.isSession() && select.having == null && endsWithWindow(select);
             if (window.isSession()
-                    && context.ksqlDb
+                    && context.dialect.emitsLikeKafkaStreams()
                     && !isFinal()
                     && passesWatermark(select, window)
                     && endsWithWindow(select)) {

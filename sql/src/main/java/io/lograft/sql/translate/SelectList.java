@@ -32,7 +32,7 @@ final class SelectList {
     private final SelectContext select;
     private final Scope scope;
     private final Expressions expressions;
-    private final boolean ksqlDb;
+    private final Dialect dialect;
     private final List<Item> items = new ArrayList<>();
     private int unnamed;
 
@@ -50,7 +50,7 @@ final class SelectList {
         this.select = select;
         this.expressions = expressions;
         scope = expressions.scope;
-        ksqlDb = expressions.context.ksqlDb;
+        dialect = expressions.context.dialect;
 
         for (ItemContext item : select.item()) {
             if (item instanceof OneColumnContext column) {
@@ -87,7 +87,7 @@ final class SelectList {
         }
         items.add(new Item(
                 column,
-                ksqlDb ? qualified : name,
+                dialect.qualifiesJoinColumns() ? qualified : name,
                 qualified,
                 scope.identity(column.expression()),
                 expressions.visit(column.expression())));
@@ -95,13 +95,13 @@ final class SelectList {
 
     String generatedName() {
         String name = UNNAMED + "_" + unnamed++;
-        return ksqlDb && scope.count(name) > 0 ? generatedName() : name;
+        return dialect.renamesTakenNames() && scope.count(name) > 0 ? generatedName() : name;
     }
 
     /** ksqlDB numbers a struct's field whose name is taken. */
     private String fieldName(String field) {
         String name = field;
-        for (int number = 1; ksqlDb && (scope.count(name) > 0 || has(name)); number++) {
+        for (int number = 1; dialect.renamesTakenNames() && (scope.count(name) > 0 || has(name)); number++) {
             name = field + "_" + number;
         }
         return name;
@@ -156,7 +156,7 @@ final class SelectList {
                 Scope.Field field = source.field(column.name());
                 items.add(new Item(
                         star,
-                        shared || ksqlDb ? qualified : column.name(),
+                        shared || dialect.qualifiesJoinColumns() ? qualified : column.name(),
                         qualified,
                         field.identity(),
                         expressions.column(Sql.of(star, field), field)));
@@ -167,8 +167,9 @@ final class SelectList {
     /** In ksqlDB, the columns of a key that PARTITION BY replaces follow the others. */
     private List<Column> ordered(Source source) {
         return source.columns().stream()
-                .sorted(Comparator.comparing(
-                        column -> ksqlDb && !select.partitions.isEmpty() && column.role() == Column.Role.KEY))
+                .sorted(Comparator.comparing(column -> dialect.ordersColumnsByRole()
+                        && !select.partitions.isEmpty()
+                        && column.role() == Column.Role.KEY))
                 .toList();
     }
 

@@ -39,7 +39,7 @@ final class SinkColumns {
     private final List<ExpressionContext> groups;
     private final boolean aggregates;
     private final Expressions expressions;
-    private final boolean ksqlDb;
+    private final Dialect dialect;
     private final List<Trailing> trailing = new ArrayList<>();
     private @Nullable Long windowMs;
 
@@ -47,7 +47,7 @@ final class SinkColumns {
         this.select = select;
         this.expressions = expressions;
         scope = expressions.scope;
-        ksqlDb = expressions.context.ksqlDb;
+        dialect = expressions.context.dialect;
         list.qualifyDuplicates();
         this.list = list;
         this.groups = groups;
@@ -63,17 +63,15 @@ final class SinkColumns {
     }
 
     Translation.Result find(boolean table) {
-        if (ksqlDb) {
+        if (dialect.enforcesKsqlDbLimits()) {
             new KsqlDbLimits(select, expressions, list).check(aggregates);
         }
         List<String> keys = table ? forTable() : forStream();
-        if (ksqlDb) {
-            if (list.names().size() == keys.size() + trailing.size() && !list.has("")) {
-                throw new SqlError(select, "the result has only key columns; add another, or copy one with AS_VALUE");
-            }
+        if (dialect.enforcesKsqlDbLimits() && list.names().size() == keys.size() + trailing.size() && !list.has("")) {
+            throw new SqlError(select, "the result has only key columns; add another, or copy one with AS_VALUE");
         }
         list.order(
-                ksqlDb ? keys : List.of(),
+                dialect.ordersColumnsByRole() ? keys : List.of(),
                 trailing.stream().map(kind -> kind.column).toList());
         return new Translation.Result(
                 keys,
@@ -95,7 +93,9 @@ final class SinkColumns {
         List<String> keys = new ArrayList<>();
         for (ExpressionContext key : select.partitions) {
             if (!key.getText().equalsIgnoreCase("NULL")) {
-                if (ksqlDb && list.hasStar() && list.nameOf(scope.identity(key)).isEmpty()) {
+                if (dialect.starSelectsPartitionKey()
+                        && list.hasStar()
+                        && list.nameOf(scope.identity(key)).isEmpty()) {
                     list.add(
                             key,
                             Scope.unwrap(key) instanceof FieldContext field
@@ -105,7 +105,7 @@ final class SinkColumns {
                             expressions.visit(key));
                 }
                 keys.add(selected(key, "PARTITION BY"));
-            } else if (select.partitions.size() > 1 && ksqlDb) {
+            } else if (select.partitions.size() > 1 && dialect.enforcesKsqlDbLimits()) {
                 throw new SqlError(key, "PARTITION BY NULL removes the key, and cannot have other expressions");
             }
         }
@@ -140,7 +140,7 @@ final class SinkColumns {
                 select.partitions.stream().flatMap(scope::fields).allMatch(field -> own.contains(field.identity()));
         boolean keepsKey = select.partitions.isEmpty()
                 || (fromKey
-                        && (ksqlDb
+                        && (dialect.passesTombstonesUnderNewKeys()
                                 || (!own.isEmpty()
                                         && select.partitions.stream()
                                                 .map(scope::identity)
@@ -150,7 +150,7 @@ final class SinkColumns {
                 || select.where != null
                 || !scope.exploded.isEmpty()
                 || Trees.contains(select, OverContext.class)
-                || !(keepsKey || ksqlDb)) {
+                || !(keepsKey || dialect.passesTombstonesUnderNewKeys())) {
             return;
         }
         Field tombstone = scope.sources.get(0).field(Pseudocolumn.LOGRAFT_TOMBSTONE);
@@ -234,13 +234,13 @@ final class SinkColumns {
         List<String> keys = own.stream()
                 .flatMap(key -> list.nameOf(key.identity()).stream())
                 .toList();
-        if (ksqlDb) {
+        if (dialect.requiresKeyInSelectList()) {
             own.forEach(this::requireOnce);
         }
         if (!keys.isEmpty() && keys.size() == own.size()) {
             return withBounds(keys);
         }
-        if (!ksqlDb) {
+        if (!dialect.requiresKeyInSelectList()) {
             addTrailing(Trailing.RAW_KEY, Sql.of(select, source.field(Pseudocolumn.LOGRAFT_KEY_BYTES)));
         }
         return List.of();
@@ -286,7 +286,7 @@ final class SinkColumns {
         }
         Window window = scope.window;
         if (window != null) {
-            windowMs = ksqlDb && !keys.isEmpty() ? (Long) window.keySizeMs() : null;
+            windowMs = dialect.appendsWindowToKey() && !keys.isEmpty() ? (Long) window.keySizeMs() : null;
             Relation.WINDOW_BOUNDS.forEach(bound -> keys.add(bound(bound, bound, Sql.of(select, window.bound(bound)))));
         }
         if (keys.isEmpty()) {
@@ -328,11 +328,12 @@ final class SinkColumns {
     private boolean keepsTime() {
         boolean expires = expressions.context.resultExpires
                 || (scope.window != null && scope.window.retention().isPresent());
-        return (ksqlDb || (expressions.context.exact && select.DISTINCT() == null && !expires))
+        return (dialect.alwaysKeepsRowTime() || (expressions.context.exact && select.DISTINCT() == null && !expires))
                 && !scope.sources.isEmpty()
                 && scope.sources.stream()
                         .allMatch(source -> source.relation() != null
-                                && (ksqlDb || source.relation().pseudocolumns().contains(Pseudocolumn.ROWTIME)));
+                                && (dialect.alwaysKeepsRowTime()
+                                        || source.relation().pseudocolumns().contains(Pseudocolumn.ROWTIME)));
     }
 
     private TableChanges changes() {
@@ -392,7 +393,7 @@ final class SinkColumns {
                                 + "a RIGHT or FULL join must be the only one, and compare only the two keys");
             }
         }
-        if (ksqlDb && select.join().isEmpty()) {
+        if (dialect.requiresKeyInSelectList() && select.join().isEmpty()) {
             ownKeys(first).forEach(this::requireOnce);
         }
         return scope.joinKey == null

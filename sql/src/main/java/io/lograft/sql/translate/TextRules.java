@@ -24,13 +24,13 @@ final class TextRules {
         Rule.put(
                 rules,
                 "TRIM INITCAP ELT",
-                Rule.libraryIf(f -> f.ksqlDb
+                Rule.libraryIf(f -> f.dialect.overridesFlinkFunctions()
                         && f.call.argument(0) != null
                         && f.call.argument(0).getChildCount() == 1));
         rules.put("ENCODE", new Rule(2, 3, f -> f.count() == 2 ? f.unchanged() : encoded(f)));
-        rules.put("INSTR", Rule.libraryIf(f -> f.ksqlDb || f.count() > 2));
+        rules.put("INSTR", Rule.libraryIf(f -> f.dialect.overridesFlinkFunctions() || f.count() > 2));
         rules.put("UUID", Rule.libraryIf(f -> f.count() > 0));
-        rules.put("SPLIT", Rule.libraryIf(f -> f.ksqlDb || isBytes(f)));
+        rules.put("SPLIT", Rule.libraryIf(f -> f.dialect.overridesFlinkFunctions() || isBytes(f)));
         rules.put("UCASE", new Rule(1, 1, f -> f.sql("UPPER(", texts(f), ")")));
         rules.put("LCASE", new Rule(1, 1, f -> f.sql("LOWER(", texts(f), ")")));
         rules.put("LEN", new Rule(1, 1, f -> f.sql("CHAR_LENGTH(", isBytes(f) ? asText(f, f.arg(0)) : f.arg(0), ")")));
@@ -108,7 +108,7 @@ final class TextRules {
         // KSQL takes the pattern first, and Flink second.
         if (f.text(1).isPresent() && f.text(0).isEmpty()) {
             // The plans of 0.2.0 take the literal for the pattern.
-            if (!f.expressions.context.exact && !f.ksqlDb) {
+            if (!f.expressions.context.exact && !f.dialect.overridesFlinkFunctions()) {
                 return f.unchanged();
             }
             f.expressions.context.notices.add(

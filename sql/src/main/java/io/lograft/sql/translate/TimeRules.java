@@ -77,7 +77,7 @@ final class TimeRules {
         Sql sum = unit.equals("MILLISECOND")
                 ? timestamp(f.call, f.sql(millis(f, f.arg(2)), "+", amount))
                 : f.sql("TIMESTAMPADD(" + unit + ",", amount, ",", f.arg(2), ")");
-        return f.ksqlDb && f.name.startsWith("DATE") ? f.sql("CAST(", sum, "AS DATE)") : sum;
+        return f.dialect.overridesFlinkFunctions() && f.name.startsWith("DATE") ? f.sql("CAST(", sum, "AS DATE)") : sum;
     }
 
     private static String unit(Invocation f) {

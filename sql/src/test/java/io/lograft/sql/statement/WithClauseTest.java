@@ -12,6 +12,7 @@ import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
 import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.translate.Dialect;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,14 +28,14 @@ final class WithClauseTest {
 
     private static WithClause with(String properties) {
         return new WithClause(
-                Statements.parse(CreateContext.class, START + properties + ")").properties(), false);
+                Statements.parse(CreateContext.class, START + properties + ")").properties(), Dialect.STANDARD);
     }
 
     @Test
     void theTopicIsTheNameAsTypedUnlessOneIsGiven() {
-        assertEquals("PageViews", new WithClause(null, false).topic("PageViews"));
+        assertEquals("PageViews", new WithClause(null, Dialect.STANDARD).topic("PageViews"));
         assertEquals("page.views", with("KAFKA_TOPIC = 'page.views'").topic("page views"));
-        assertRefused("add WITH (kafka_topic", () -> new WithClause(null, false).topic("page views"));
+        assertRefused("add WITH (kafka_topic", () -> new WithClause(null, Dialect.STANDARD).topic("page views"));
     }
 
     @Test
@@ -71,12 +72,12 @@ final class WithClauseTest {
     void anAvroSchemaImpliesItsFormatAndIsNotInherited() {
         Encoding declared = with("value_avro_schema = '{}'").value(JSON);
         assertEquals(new Encoding(Format.AVRO, ',', "{}", null, null, null), declared);
-        assertEquals(Encoding.of(Format.AVRO), new WithClause(null, false).value(declared));
+        assertEquals(Encoding.of(Format.AVRO), new WithClause(null, Dialect.STANDARD).value(declared));
     }
 
     @Test
     void theTimestampColumnIsFoundInAnyCase() {
-        assertNull(new WithClause(null, false).time(COLUMNS));
+        assertNull(new WithClause(null, Dialect.STANDARD).time(COLUMNS));
         assertEquals(
                 new Relation.EventTime("millis", null),
                 with("timestamp = 'MILLIS'").time(COLUMNS));

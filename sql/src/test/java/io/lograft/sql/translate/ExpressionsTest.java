@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs translated expressions on one row. */
@@ -161,23 +162,25 @@ final class ExpressionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachExpressionHasItsValue(boolean ksqlDb) throws Exception {
+    @EnumSource
+    void eachExpressionHasItsValue(Dialect dialect) throws Exception {
         for (String table : List.of(CASES, AGGREGATES)) {
             List<String[]> cases =
                     table.lines().map(line -> line.split(" +\\| ", -1)).toList();
-            List<String> values = rows(cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")), ksqlDb)
+            List<String> values = rows(cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")), dialect)
                     .get(0);
             assertAll(IntStream.range(0, cases.size())
                     .mapToObj(i -> () -> assertEquals(
-                            cases.get(i)[ksqlDb ? cases.get(i).length - 1 : 1], values.get(i), cases.get(i)[0])));
+                            cases.get(i)[dialect == Dialect.KSQLDB ? cases.get(i).length - 1 : 1],
+                            values.get(i),
+                            cases.get(i)[0])));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anExpressionHasTheSameValueAtAnyDepth(boolean ksqlDb) throws Exception {
-        RandomExpressions random = new RandomExpressions(new Random(ksqlDb ? 1 : 2));
+    @EnumSource
+    void anExpressionHasTheSameValueAtAnyDepth(Dialect dialect) throws Exception {
+        RandomExpressions random = new RandomExpressions(new Random(dialect == Dialect.KSQLDB ? 1 : 2));
         List<String> expressions = Stream.concat(
                         Stream.of(
                                 "i IN (10.1)",
@@ -187,10 +190,10 @@ final class ExpressionsTest {
                         Stream.generate(() -> random.any(2)).limit(Integer.getInteger("lograft.expressions", 12)))
                 .toList();
         String select = "SELECT " + String.join(", ", expressions) + " FROM ";
-        List<String> direct = query(select + "s", ksqlDb).get(0);
+        List<String> direct = query(select + "s", dialect).get(0);
         for (String nested : List.of(
                 "WITH w AS (SELECT * FROM s) " + select + "(SELECT * FROM (SELECT * FROM w) x)", select + "viewed")) {
-            List<String> values = query(nested, ksqlDb).get(0);
+            List<String> values = query(nested, dialect).get(0);
             assertAll(IntStream.range(0, expressions.size())
                     .mapToObj(i -> () -> assertEquals(direct.get(i), values.get(i), expressions.get(i))));
         }
@@ -201,7 +204,7 @@ final class ExpressionsTest {
     void anUnnestedColumnHasItsType() throws Exception {
         assertEquals(
                 List.of("false"),
-                query("SELECT u.e IN (2.1, 5.1) FROM s o, UNNEST(o.a) u(e)", false)
+                query("SELECT u.e IN (2.1, 5.1) FROM s o, UNNEST(o.a) u(e)", Dialect.STANDARD)
                         .get(0));
     }
 
@@ -209,7 +212,8 @@ final class ExpressionsTest {
     @Tag("long")
     void aSumOfLargeDistinctValuesThatFitsIsExact() throws Exception {
         assertEquals(
-                List.of(List.of("2305843009213693953")), rows("SUM(DISTINCT ROWOFFSET + 1152921504606846976)", false));
+                List.of(List.of("2305843009213693953")),
+                rows("SUM(DISTINCT ROWOFFSET + 1152921504606846976)", Dialect.STANDARD));
     }
 
     @ParameterizedTest
@@ -229,7 +233,7 @@ final class ExpressionsTest {
             })
     @Tag("long")
     void noNumberWraps(String expression) {
-        assertDoesNotFit(() -> rows(expression, false));
+        assertDoesNotFit(() -> rows(expression, Dialect.STANDARD));
     }
 
     @ParameterizedTest
@@ -300,9 +304,9 @@ final class ExpressionsTest {
         String sizes =
                 "SELECT ARRAY_LENGTH(COLLECT_SET(e)), ARRAY_LENGTH(COLLECT_LIST(e)), CARDINALITY(HISTOGRAM(CAST(e AS STRING)))"
                         + " FROM (SELECT EXPLODE(GENERATE_SERIES(1, i * %d)) AS e FROM s)";
-        assertEquals(List.of(List.of("50000", "100000", "50000")), query(sizes.formatted(5_000), false));
-        String cause =
-                FlinkErrors.cause(assertThrows(RuntimeException.class, () -> query(sizes.formatted(5_001), false)));
+        assertEquals(List.of(List.of("50000", "100000", "50000")), query(sizes.formatted(5_000), Dialect.STANDARD));
+        String cause = FlinkErrors.cause(
+                assertThrows(RuntimeException.class, () -> query(sizes.formatted(5_001), Dialect.STANDARD)));
         assertTrue(cause.contains("COLLECT_LIST has 100001 values"), cause);
     }
 
@@ -320,7 +324,7 @@ final class ExpressionsTest {
                 """.lines().map(line -> line.split(" +\\| ", -1)).toList();
         String select = "SELECT " + cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")) + " FROM "
                 + GAPS + " ORDER BY t";
-        List<List<String>> rows = translated ? query(select, false) : run(open(), select);
+        List<List<String>> rows = translated ? query(select, Dialect.STANDARD) : run(open(), select);
         assertEquals(
                 cases.stream().map(line -> line[1]).toList(),
                 IntStream.range(0, cases.size())
@@ -354,7 +358,7 @@ final class ExpressionsTest {
                         "SELECT SUM(i), CAST(TUMBLE_END" + day
                                 + " AS DATE) FROM (SELECT i, TIMESTAMPADD(SECOND, i, early) AS t FROM s) GROUP BY TUMBLE"
                                 + day,
-                        false));
+                        Dialect.STANDARD));
     }
 
     private static void assertDoesNotFit(Executable query) {
@@ -366,7 +370,8 @@ final class ExpressionsTest {
     void severalExplodesAreZipped() throws Exception {
         assertEquals(
                 "[[2, [null], 1, 2], [5, [10], 1, 2], [null, null, 1, 2]]",
-                rows("EXPLODE(a), CUBE_EXPLODE(ARRAY[i]), range2->*, EXPLODE(ARRAY[1, 2, 3])", false).stream()
+                rows("EXPLODE(a), CUBE_EXPLODE(ARRAY[i]), range2->*, EXPLODE(ARRAY[1, 2, 3])", Dialect.STANDARD)
+                        .stream()
                         .limit(3)
                         .map(row -> row.subList(0, 4))
                         .toList()
@@ -382,15 +387,15 @@ final class ExpressionsTest {
         return flink;
     }
 
-    private static List<List<String>> rows(String select, boolean ksqlDb) throws Exception {
-        return query("SELECT " + select + " FROM s", ksqlDb);
+    private static List<List<String>> rows(String select, Dialect dialect) throws Exception {
+        return query("SELECT " + select + " FROM s", dialect);
     }
 
-    private static List<List<String>> query(String text, boolean ksqlDb) throws Exception {
+    private static List<List<String>> query(String text, Dialect dialect) throws Exception {
         TableEnvironmentInternal flink = open();
         var query = ((SelectStatementContext) new Script(text).next().parse()).topQuery();
         Context context =
-                new Context(name -> Optional.of(RELATION).filter(s -> s.name().equals(name)), ksqlDb, () -> flink);
+                new Context(name -> Optional.of(RELATION).filter(s -> s.name().equals(name)), dialect, () -> flink);
         return run(
                 flink,
                 QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, context)

@@ -134,7 +134,8 @@ final class QueryTranslatorTest {
             TABLE  | SELECT WINDOWSTART AS s, a, b, name FROM w LEFT JOIN t ON b = id     | [s, a, b]
             """)
     void ksqlDbKeysAJoinByWhatItCompares(Target target, String query, String keys) {
-        assertEquals(keys, translate(query, target, true).result().keys().toString());
+        assertEquals(
+                keys, translate(query, target, Dialect.KSQLDB).result().keys().toString());
     }
 
     @ParameterizedTest
@@ -147,7 +148,7 @@ final class QueryTranslatorTest {
             TABLE  | SELECT COUNT(*) FROM s                                                | without GROUP BY
             """)
     void ksqlDbsLimitsHoldOnlyWithItsSemantics(Target target, String query, String reason) {
-        String message = assertThrows(SqlError.class, () -> translate(query, target, true))
+        String message = assertThrows(SqlError.class, () -> translate(query, target, Dialect.KSQLDB))
                 .getMessage();
         assertTrue(message.contains(reason), message);
         assertTrue(translate(query, target).push());
@@ -164,7 +165,8 @@ final class QueryTranslatorTest {
     void onlyKsqlDbsAggregationOfATableKeepsEmptyGroups(String query, boolean keeps) {
         assertEquals(
                 keeps,
-                Configuration.fromMap(translate(query, Target.CLIENT, true).operators())
+                Configuration.fromMap(
+                                translate(query, Target.CLIENT, Dialect.KSQLDB).operators())
                         .get(Operators.KEEPS_EMPTY_GROUPS));
         assertEquals(Map.of(), translate(query, Target.CLIENT).operators());
     }
@@ -206,7 +208,7 @@ final class QueryTranslatorTest {
     SELECT v, MAX(k) FROM s GROUP BY v | false | TOTALS
     """)
     void onlyAStreamsRecordsGiveATableItsHistory(String query, boolean expires, TableChanges changes) {
-        Context context = new Context(QueryTranslatorTest::find, false, LocalFlink::open)
+        Context context = new Context(QueryTranslatorTest::find, Dialect.STANDARD, LocalFlink::open)
                 .filling(find("t").orElseThrow())
                 .withExpiringResult(expires);
         assertEquals(
@@ -222,7 +224,7 @@ final class QueryTranslatorTest {
         assertEquals(
                 List.of(Trailing.TIME), translate(query, Target.TABLE).result().trailing());
 
-        Context old = new Context(QueryTranslatorTest::find, false, LocalFlink::open);
+        Context old = new Context(QueryTranslatorTest::find, Dialect.STANDARD, LocalFlink::open);
         old.replacing("", Map.of());
         assertEquals(
                 List.of(),
@@ -233,13 +235,13 @@ final class QueryTranslatorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            false | SELECT REGEXP_EXTRACT(k, 'p') FROM s                | REGEXP_EXTRACT( `k` , 'p' )
-            false | SELECT REDUCE(ARRAY[v], 0, (t, x) => t + x) FROM s  | p0 + p1
-            true  | SELECT STDDEV_SAMP(v) FROM s                        | COALESCE( VAR_SAMP(
-            true  | SELECT SIGN(v) FROM s                               | SELECT  CAST( SIGN(
+            STANDARD | SELECT REGEXP_EXTRACT(k, 'p') FROM s                | REGEXP_EXTRACT( `k` , 'p' )
+            STANDARD | SELECT REDUCE(ARRAY[v], 0, (t, x) => t + x) FROM s  | p0 + p1
+            KSQLDB   | SELECT STDDEV_SAMP(v) FROM s                        | COALESCE( VAR_SAMP(
+            KSQLDB   | SELECT SIGN(v) FROM s                               | SELECT  CAST( SIGN(
             """)
-    void theReplacementOfAnOlderQueryKeepsItsExpressions(boolean ksqlDb, String query, String expression) {
-        Context old = new Context(QueryTranslatorTest::find, ksqlDb, LocalFlink::open);
+    void theReplacementOfAnOlderQueryKeepsItsExpressions(Dialect dialect, String query, String expression) {
+        Context old = new Context(QueryTranslatorTest::find, dialect, LocalFlink::open);
         old.replacing("", Map.of());
         String sql = QueryTranslator.translate(parse(query), Target.CLIENT, old)
                 .sql()
@@ -248,12 +250,12 @@ final class QueryTranslatorTest {
     }
 
     private static Translation translate(String query, Target target) {
-        return translate(query, target, false);
+        return translate(query, target, Dialect.STANDARD);
     }
 
-    private static Translation translate(String query, Target target, boolean ksqlDb) {
+    private static Translation translate(String query, Target target, Dialect dialect) {
         return QueryTranslator.translate(
-                parse(query), target, new Context(QueryTranslatorTest::find, ksqlDb, LocalFlink::open));
+                parse(query), target, new Context(QueryTranslatorTest::find, dialect, LocalFlink::open));
     }
 
     private static TopQueryContext parse(String query) {

@@ -136,7 +136,8 @@ final class StreamTableJoinsTest {
             }
             flink.createTemporaryTable(relation.name(), table.build());
         }
-        Context context = new Context(StreamTableJoinsTest::find, false, () -> (TableEnvironmentInternal) flink)
+        Context context = new Context(
+                        StreamTableJoinsTest::find, Dialect.STANDARD, () -> (TableEnvironmentInternal) flink)
                 .joiningCurrentRows(currentRows);
         Sql sql = QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, context)
                 .sql();

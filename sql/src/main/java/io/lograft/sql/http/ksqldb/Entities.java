@@ -45,7 +45,7 @@ record Entities(Services services, Session session, Access access, Output output
     /** Null for Flink SQL. */
     private @Nullable StatementContext parse(Statement statement) {
         try {
-            return (session.followsKsqlDb() ? statement.inUpperCase() : statement).parse();
+            return session.dialect().parse(statement);
         } catch (SqlError flinks) {
             return null;
         }

@@ -120,7 +120,7 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                     planner,
                     metastore,
                     topics,
-                    owner -> security == null ? Optional.empty() : owner.objection(security));
+                    owner -> security == null ? Optional.empty() : owner.problem(security));
             Services services = new Services(
                     settings,
                     topics,
@@ -201,7 +201,7 @@ public final class FlinkSqlRuntime implements SqlRuntime {
     private static void stopJobs(Services services, FlinkCluster cluster) {
         if (services.settings().flinkUrl().isEmpty()) {
             cluster.close();
-            services.persistent().settleAll();
+            services.persistent().completeAllTransactions();
         }
     }
 

@@ -19,8 +19,8 @@ public record Owner(
         boolean password,
         List<Right> rights,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String subject) {
-    /** Why the owner's query must not run. Throws {@link AccessFailure} if the cluster does not answer. */
-    public Optional<String> objection(SecurityCalls cluster) {
+    /** Why the owner's query must not run. Throws {@link AccessFailure} if the cluster does not respond. */
+    public Optional<String> problem(SecurityCalls cluster) {
         try {
             // A deleted user's ACLs remain.
             if (password && !cluster.hasPassword(principal)) {

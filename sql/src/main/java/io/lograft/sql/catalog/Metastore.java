@@ -145,7 +145,7 @@ public final class Metastore implements AutoCloseable {
         refresh();
     }
 
-    /** Reads to the end. This also settles a write whose outcome was unknown. */
+    /** Reads to the end. This also resolves a write whose outcome was unknown. */
     public synchronized void refresh() {
         long end = topics.ends(topic()).getOrDefault(partition, 0L);
         long startedNs = System.nanoTime();

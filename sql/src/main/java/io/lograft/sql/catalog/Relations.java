@@ -88,7 +88,7 @@ public final class Relations {
         restoring = true;
     }
 
-    /** The name that was last looked for in vain. */
+    /** The name that was last looked up and not found. */
     public Optional<String> missing() {
         return Optional.ofNullable(missing);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts what a source emits, and keeps event time across restarts. Flink does not checkpoint a source's watermark, so a late record could
  * reopen a closed window and overwrite its result, and a window that was due could stay open. It also keeps the gaps in the input,
- * because the result lacks those records for good.
+ * because the result lacks those records permanently.
  */
 final class AfterSource extends AbstractStreamOperator<RowData>
         implements OneInputStreamOperator<Either<RowData, String>, RowData> {

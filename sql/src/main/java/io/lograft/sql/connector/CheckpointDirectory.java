@@ -82,7 +82,7 @@ public final class CheckpointDirectory implements Serializable {
         }
     }
 
-    /** Makes the checkpoints survive a power cut. Flink does not sync their files on a local disk. */
+    /** Makes the checkpoints survive a power failure. Flink does not sync their files on a local disk. */
     void sync() throws IOException {
         if (!files().isDistributedFS()) {
             Map<String, Long> present = new HashMap<>();

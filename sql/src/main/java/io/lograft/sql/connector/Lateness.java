@@ -45,7 +45,7 @@ public final class Lateness implements Serializable {
         declared = grace.isPresent();
     }
 
-    /** Tells each source its windows, which only the graph knows for stored plans and views. Call it before serializing the operators. */
+    /** Gives each source its windows, which only the graph knows for stored plans and views. Call it before serializing the operators. */
     public static void findWindows(StreamGraph graph) {
         for (StreamNode source : graph.getStreamNodes()) {
             if (operator(source) instanceof AfterSource after && after.lateness().declared) {
@@ -88,7 +88,7 @@ public final class Lateness implements Serializable {
     }
 
     /** Passes the partition's watermark on to the windows and joins that ask for it. */
-    void stamp(GenericRowData row, long watermark) {
+    void setWatermark(GenericRowData row, long watermark) {
         if (watermarkField >= 0) {
             row.setField(watermarkField, watermark);
         }

@@ -35,7 +35,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
             ConfigOptions.key("end").mapType().defaultValue(Map.of());
 
     /** Table option: whether a sink takes its records' times from the relation's timestamp column. */
-    public static final ConfigOption<Boolean> STAMPS =
+    public static final ConfigOption<Boolean> USES_TIMESTAMP_COLUMN =
             ConfigOptions.key("stamps").booleanType().defaultValue(false);
 
     /** Table option: whether a sink writes a key of several columns although all are NULL. */
@@ -84,7 +84,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-        return Set.of(START, END, STAMPS, NULL_KEYS, ROWS_STAY, FUTURE_MS);
+        return Set.of(START, END, USES_TIMESTAMP_COLUMN, NULL_KEYS, ROWS_STAY, FUTURE_MS);
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                         .getOptional(CheckpointingOptions.CHECKPOINTS_DIRECTORY)
                         .orElse(""),
                 DataType.getFieldNames(context.getPhysicalRowDataType()),
-                options.get(STAMPS),
+                options.get(USES_TIMESTAMP_COLUMN),
                 options.get(NULL_KEYS),
                 options.get(ROWS_STAY) || context.getConfiguration().get(Operators.ROWS_STAY),
                 context.getConfiguration().get(Operators.TIMES_DELETIONS),

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param group empty for a job without checkpoints, which cannot use transactions
  * @param checkpoints the directory of the checkpoints of a job that has a group
  * @param fields the names of a row's fields
- * @param stamps whether the relation's timestamp column gives a record's time
+ * @param usesTimestampColumn whether the relation's timestamp column gives a record's time
  * @param nullKeys see {@link RelationFactory#NULL_KEYS}
  * @param rowsStay see {@link Operators#ROWS_STAY}
  * @param timesDeletions see {@link Operators#TIMES_DELETIONS}
@@ -52,7 +52,7 @@ record RelationSink(
         String group,
         String checkpoints,
         List<String> fields,
-        boolean stamps,
+        boolean usesTimestampColumn,
         boolean nullKeys,
         boolean rowsStay,
         boolean timesDeletions,
@@ -109,19 +109,19 @@ record RelationSink(
 
         private final Relation relation;
         private final Clients clients;
-        private final boolean stamps;
+        private final boolean usesTimestampColumn;
         private final boolean nullKeys;
         private final boolean timesDeletions;
         private final int time;
         private final int key;
         private final int tombstone;
         private transient @Nullable RecordEncoder encoder;
-        private transient @Nullable RecordTime stamp;
+        private transient @Nullable RecordTime timestampColumn;
 
         Encoding(RelationSink sink) {
             relation = sink.relation;
             clients = sink.clients;
-            stamps = sink.stamps;
+            usesTimestampColumn = sink.usesTimestampColumn;
             nullKeys = sink.nullKeys;
             timesDeletions = sink.timesDeletions;
             time = sink.indexOf(Trailing.TIME);
@@ -150,11 +150,11 @@ record RelationSink(
         /** Null for the time of writing. Throws {@code BadRecord} if the row's timestamp column is invalid. */
         @Nullable
         Long timeMs(RowData row) {
-            if (stamps && stamp == null) {
-                stamp = RecordTime.of(relation);
+            if (usesTimestampColumn && timestampColumn == null) {
+                timestampColumn = RecordTime.of(relation);
             }
-            if (stamp != null && !isDeleted(row)) {
-                return stamp.millis(row);
+            if (timestampColumn != null && !isDeleted(row)) {
+                return timestampColumn.millis(row);
             }
             // Other deletions have the old row's time, at which it still existed. ksqlDB's semantics keep that time.
             if (isDeleted(row)
@@ -173,13 +173,13 @@ record RelationSink(
         }
     }
 
-    /** Skips the rows that the topic would refuse, because failing would replay them for ever. */
+    /** Skips the rows that the topic would refuse, because failing would replay them indefinitely. */
     private static final class Counting extends RichFilterFunction<RowData> implements CheckpointListener {
         private static final long serialVersionUID = 1L;
 
         private final String topic;
 
-        private final Encoding trial;
+        private final Encoding validator;
         private final boolean rowsStay;
         private final long futureMs;
 
@@ -192,7 +192,7 @@ record RelationSink(
         Counting(RelationSink sink) {
             topic = sink.relation.topic();
             checkpoints = sink.group.isEmpty() ? null : new CheckpointDirectory(sink.checkpoints);
-            trial = new Encoding(sink);
+            validator = new Encoding(sink);
             rowsStay = sink.rowsStay;
             futureMs = sink.futureMs;
             takesEveryValue = sink.relation.key().takesEveryValue()
@@ -222,16 +222,16 @@ record RelationSink(
                 return false;
             }
             try {
-                Long timeMs = trial.timeMs(row);
+                Long timeMs = validator.timeMs(row);
                 if (timeMs != null && futureMs < Long.MAX_VALUE && timeMs - System.currentTimeMillis() > futureMs) {
                     throw new BadRecord("the row's time " + Instant.ofEpochMilli(timeMs)
                             + " is further ahead than message.timestamp.after.max.ms allows");
                 }
                 if (!takesEveryValue) {
-                    trial.encode(row);
+                    validator.encode(row);
                 }
-            } catch (SqlError | BadRecord misfit) {
-                progress.countSkipped("topic " + topic + ": " + misfit.getMessage());
+            } catch (SqlError | BadRecord mismatch) {
+                progress.countSkipped("topic " + topic + ": " + mismatch.getMessage());
                 return false;
             }
             progress.countWritten();

@@ -45,7 +45,7 @@ record ResumingCommitter(Committer<KafkaCommittable> kafka, CheckpointDirectory 
         kafka.close();
     }
 
-    /** Flink's committer tells its outcome only to the request. */
+    /** Flink's committer reports its outcome only to the request. */
     private static final class Attempt implements CommitRequest<KafkaCommittable> {
         private final CommitRequest<KafkaCommittable> request;
         private @Nullable Throwable refusal;

@@ -86,7 +86,7 @@ final class RowEmitter
         long timeMs = row.getTimestamp(timeField, 3).getMillisecond();
         state.newestMs = Math.max(state.newestMs, Lateness.progressOf(timeMs, System.currentTimeMillis()));
         long watermark = lateness.watermark(state.newestMs);
-        lateness.stamp((GenericRowData) row, watermark);
+        lateness.setWatermark((GenericRowData) row, watermark);
         if (timeMs > watermark || !lateness.hasWindows()) {
             return false;
         }

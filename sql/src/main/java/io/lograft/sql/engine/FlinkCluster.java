@@ -138,14 +138,14 @@ public final class FlinkCluster implements AutoCloseable {
         return functions;
     }
 
-    /** May omit a job that does not answer in time. */
+    /** May omit a job that does not respond in time. */
     Collection<JobStatusMessage> jobs() {
-        return ask(STATUS_LIMIT, client::listJobs);
+        return await(STATUS_LIMIT, client::listJobs);
     }
 
     /** Empty if Flink does not know the job. */
     Optional<JobStatus> status(JobID job) {
-        return ask(
+        return await(
                 STATUS_LIMIT,
                 () -> client.getJobStatus(job).thenApply(Optional::of).exceptionally(failure -> {
                     if (ExceptionUtils.stringifyException(failure).contains("JobNotFoundException")) {
@@ -164,29 +164,29 @@ public final class FlinkCluster implements AutoCloseable {
     }
 
     Progress progress(JobID job) {
-        return Progress.of(ask(STATUS_LIMIT, () -> client.getAccumulators(job, FlinkCluster.class.getClassLoader())));
+        return Progress.of(await(STATUS_LIMIT, () -> client.getAccumulators(job, FlinkCluster.class.getClassLoader())));
     }
 
     /** Returns when the job has ended. */
     void cancel(JobID job) {
         // Fails if the job has ended by itself.
-        ask(() -> client.cancel(job).exceptionally(notRunning -> null));
-        ask(() -> client.requestJobResult(job));
+        await(() -> client.cancel(job).exceptionally(notRunning -> null));
+        await(() -> client.requestJobResult(job));
     }
 
     /** Why a job has ended without finishing. */
     String failure(JobID job) {
-        return ask(() -> client.requestJobResult(job))
+        return await(() -> client.requestJobResult(job))
                 .getSerializedThrowable()
                 .map(FlinkErrors::cause)
                 .orElse("the job was cancelled in Flink");
     }
 
-    private <T> T ask(Callable<Future<T>> request) {
-        return ask(REQUEST_LIMIT, request);
+    private <T> T await(Callable<Future<T>> request) {
+        return await(REQUEST_LIMIT, request);
     }
 
-    private <T> T ask(Duration limit, Callable<Future<T>> request) {
+    private <T> T await(Duration limit, Callable<Future<T>> request) {
         try {
             return request.call().get(limit.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
@@ -233,10 +233,10 @@ public final class FlinkCluster implements AutoCloseable {
                     embedded.replaceLostTaskManager();
                 }
                 graph.serializeUserDefinedInstances();
-                JobID job = ask(() -> client.submitJob(graph));
+                JobID job = await(() -> client.submitJob(graph));
                 ClientUtils.waitUntilJobInitializationFinished(
-                        () -> ask(() -> client.getJobStatus(job)),
-                        () -> ask(() -> client.requestJobResult(job)),
+                        () -> await(() -> client.getJobStatus(job)),
+                        () -> await(() -> client.requestJobResult(job)),
                         loader);
                 return CompletableFuture.completedFuture(jobClient(client, job, loader));
             } catch (Exception failed) {

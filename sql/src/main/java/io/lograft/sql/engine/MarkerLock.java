@@ -38,7 +38,8 @@ final class MarkerLock implements ServiceLock {
         if (other.isPresent()) {
             close();
         }
-        return other.map(path -> "it has not removed " + path + "; delete that file if the server is gone for good");
+        return other.map(
+                path -> "it has not removed " + path + "; delete that file if the server has stopped permanently");
     }
 
     @Override

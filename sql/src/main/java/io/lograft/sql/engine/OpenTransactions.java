@@ -56,7 +56,7 @@ final class OpenTransactions {
     }
 
     /** Commits those that the checkpoint includes, as a job that resumed from it would, and aborts the others. */
-    void settle(Optional<Path> checkpoint) throws IOException {
+    void complete(Optional<Path> checkpoint) throws IOException {
         List<String> open = open();
         if (checkpoint.isPresent()) {
             CheckpointDirectory directory = new CheckpointDirectory(

@@ -56,7 +56,7 @@ public final class PersistentQueries {
     private final Planner planner;
     private final Metastore metastore;
     private final Topics topics;
-    private final Function<Owner, Optional<String>> objections;
+    private final Function<Owner, Optional<String>> ownerProblems;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
     /** The IDs that were reserved since the last supervision step. */
     private final Set<String> reserved = new HashSet<>();
@@ -99,7 +99,7 @@ public final class PersistentQueries {
         volatile @Nullable String error;
         volatile long failedMs;
         /** Whether the last job is known to have left no open transaction. */
-        volatile boolean settled;
+        volatile boolean transactionsCompleted;
 
         /** Why its job is not submitted yet. */
         volatile @Nullable String waitsFor;
@@ -122,8 +122,8 @@ public final class PersistentQueries {
             Planner planner,
             Metastore metastore,
             Topics topics,
-            Function<Owner, Optional<String>> objections) {
-        this.objections = objections;
+            Function<Owner, Optional<String>> ownerProblems) {
+        this.ownerProblems = ownerProblems;
         this.settings = settings;
         this.cluster = cluster;
         this.planner = planner;
@@ -161,7 +161,7 @@ public final class PersistentQueries {
     public Optional<String> replace(StoredQuery query) throws IOException {
         synchronized (metastore) {
             // First, or a later server could adopt the old plan's job.
-            halt(query, run(query), active(cluster.jobs(), query));
+            stopJob(query, run(query), active(cluster.jobs(), query));
             runs.remove(query.id());
             metastore.queries.put(query.id(), query);
             storeSink(query);
@@ -187,7 +187,7 @@ public final class PersistentQueries {
         }
     }
 
-    /** Stops the query for ever. Results that it has not committed are discarded. If this fails, {@link #reconcile} completes it. */
+    /** Stops the query permanently. Results that it has not committed are discarded. If this fails, {@link #reconcile} completes it. */
     public void terminate(StoredQuery query) throws IOException {
         synchronized (metastore) {
             metastore.queries.put(query.id(), query.in(Phase.TERMINATING));
@@ -197,7 +197,7 @@ public final class PersistentQueries {
 
     private void remove(StoredQuery query) throws IOException {
         active(cluster.jobs(), query).forEach(cluster::cancel);
-        new OpenTransactions(topics, group(query)).settle(Optional.empty());
+        new OpenTransactions(topics, group(query)).complete(Optional.empty());
         checkpoints(query.id()).delete();
         try {
             await(topics.admin().deleteConsumerGroups(List.of(group(query))).all());
@@ -220,17 +220,17 @@ public final class PersistentQueries {
     }
 
     /** Ends the transactions that the jobs have left. No job may be running or start afterwards. */
-    public void settleAll() {
+    public void completeAllTransactions() {
         metastore.queries.all().stream()
-                .filter(query -> query.active() && !run(query).settled)
-                .forEach(query -> attempt(query.id(), () -> settle(query)));
+                .filter(query -> query.active() && !run(query).transactionsCompleted)
+                .forEach(query -> attempt(query.id(), () -> completeTransactions(query)));
     }
 
-    private void settle(StoredQuery query) throws IOException {
+    private void completeTransactions(StoredQuery query) throws IOException {
         Checkpoints checkpoints = checkpoints(query.id());
         // Without them, it is unknown which transactions count as written.
         if (checkpoints.exist()) {
-            new OpenTransactions(topics, group(query)).settle(checkpoints.latestPath());
+            new OpenTransactions(topics, group(query)).complete(checkpoints.latestPath());
         }
     }
 
@@ -282,7 +282,7 @@ public final class PersistentQueries {
                 if (job != null
                         && query.active()
                         && Optional.ofNullable(query.owner())
-                                .flatMap(objections)
+                                .flatMap(ownerProblems)
                                 .isPresent()) {
                     cluster.cancel(job);
                 }
@@ -326,15 +326,15 @@ public final class PersistentQueries {
             run.error = null;
             run.waitsFor = null;
             run.writers = null;
-            halt(query, run, active);
+            stopJob(query, run, active);
             return;
         }
-        Optional<String> objection = foreign.or(() -> Optional.ofNullable(query.owner())
-                .flatMap(objections)
+        Optional<String> problem = foreign.or(() -> Optional.ofNullable(query.owner())
+                .flatMap(ownerProblems)
                 .map(why -> why + "; restore that, or TERMINATE the query"));
-        if (objection.isPresent()) {
-            suspend(query, run, "stopped, because " + objection.get());
-            halt(query, run, active);
+        if (problem.isPresent()) {
+            suspend(query, run, "stopped, because " + problem.get());
+            stopJob(query, run, active);
             return;
         }
         // On a remote cluster this may be the job of an earlier server, or one whose submission timed out.
@@ -342,7 +342,7 @@ public final class PersistentQueries {
         run.job = job;
         active.stream().filter(other -> !other.equals(job)).forEach(cluster::cancel);
         if (job != null) {
-            run.settled = false;
+            run.transactionsCompleted = false;
             Optional<JobStatus> status = jobs.stream()
                     .filter(listed -> listed.getJobId().equals(job))
                     .map(JobStatusMessage::getJobState)
@@ -365,16 +365,16 @@ public final class PersistentQueries {
             if (run.clusterId.equals(clusterId) || !checkpoints.exist()) {
                 return Optional.empty();
             }
-            Optional<String> objection = checkpoints.claim(clusterId);
-            run.clusterId = objection.isEmpty() ? clusterId : "";
-            return objection;
+            Optional<String> problem = checkpoints.claim(clusterId);
+            run.clusterId = problem.isEmpty() ? clusterId : "";
+            return problem;
         } catch (IOException failure) {
             return Optional.of(
                     "its checkpoints are inaccessible: " + FlinkErrors.cause(failure) + "; check checkpoint.dir");
         }
     }
 
-    private void halt(StoredQuery query, Run run, List<JobID> active) throws IOException {
+    private void stopJob(StoredQuery query, Run run, List<JobID> active) throws IOException {
         JobID known = run.job;
         // Flink's list may omit a job.
         if (known != null && cluster.status(known).isPresent()) {
@@ -382,10 +382,10 @@ public final class PersistentQueries {
         }
         active.forEach(cluster::cancel);
         run.job = null;
-        if (!run.settled || !active.isEmpty()) {
-            run.settled = false;
-            settle(query);
-            run.settled = true;
+        if (!run.transactionsCompleted || !active.isEmpty()) {
+            run.transactionsCompleted = false;
+            completeTransactions(query);
+            run.transactionsCompleted = true;
         }
     }
 
@@ -393,10 +393,10 @@ public final class PersistentQueries {
         try {
             if (mustWait(query, run)) {
                 // The last job's transaction must not expire meanwhile.
-                halt(query, run, List.of());
+                stopJob(query, run, List.of());
                 return;
             }
-            run.settled = false;
+            run.transactionsCompleted = false;
             Map<String, String> options = new HashMap<>(RESTARTS);
             options.putAll(query.configuration());
             options.putAll(checkpoints(query.id()).resume());

@@ -45,7 +45,7 @@ public final class TransientQueries {
         private final Access access;
         private final Set<String> joined;
         private volatile boolean terminated;
-        private volatile boolean dismissed;
+        private volatile boolean closedByClient;
         private volatile @Nullable AccessFailure refusal;
 
         private Query(String statement, boolean push, Relations relations, Results out) {
@@ -78,13 +78,13 @@ public final class TransientQueries {
         }
 
         /** Terminates it for a client that wants no more rows, and no error either. */
-        public void dismiss() {
-            dismissed = true;
+        public void closeByClient() {
+            closedByClient = true;
             terminate();
         }
 
-        public boolean isDismissed() {
-            return dismissed;
+        public boolean isClosedByClient() {
+            return closedByClient;
         }
 
         /** Throws {@code SqlError} after TERMINATE, and {@code AccessFailure} once the caller has lost a right. */

@@ -148,7 +148,7 @@ public final class JsonReader {
                 throw new IllegalArgumentException();
             }
             return scalar(parser);
-        } catch (IllegalArgumentException | ArithmeticException | DateTimeException misfit) {
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException mismatch) {
             String problem = name + " is " + Values.shown(token.isScalarValue() ? parser.getText() : copy(parser))
                     + ", which is not " + (root == LogicalTypeRoot.ROW ? "a JSON object" : Types.shown(type));
             throw unknownFields != null && !parser.getParsingContext().inRoot()

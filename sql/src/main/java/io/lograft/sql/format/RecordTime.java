@@ -53,15 +53,16 @@ public final class RecordTime {
                         : TimeParser.parse(pattern, value.toString(), ZoneOffset.UTC);
             }
         } catch (DateTimeException | ArithmeticException malformed) {
-            throw bad(value, pattern == null ? "is not a valid time in ISO 8601" : "does not match timestamp_format");
+            throw invalidTime(
+                    value, pattern == null ? "is not a valid time in ISO 8601" : "does not match timestamp_format");
         }
         if (timeMs < 0 || timeMs > TimeParser.MILLIS_MAX) {
-            throw bad(value, "is not within the years 1970 to 9999 as milliseconds");
+            throw invalidTime(value, "is not within the years 1970 to 9999 as milliseconds");
         }
         return timeMs;
     }
 
-    private BadRecord bad(Object value, String problem) {
+    private BadRecord invalidTime(Object value, String problem) {
         return new BadRecord(
                 "the timestamp column " + column + " is " + Values.shown(String.valueOf(value)) + ", which " + problem);
     }

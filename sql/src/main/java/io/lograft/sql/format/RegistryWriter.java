@@ -146,10 +146,10 @@ public final class RegistryWriter {
         if (column instanceof RowType row && field.kind() == Kind.STRUCT) {
             row.getFields().forEach(part -> {
                 DataType target = field.field(part.getName())
-                        .orElseThrow(() -> misfit("has no field " + part.getName()))
+                        .orElseThrow(() -> mismatch("has no field " + part.getName()))
                         .type();
                 if (!skipsNulls && !target.optional() && !(row.equals(columns) && neverNull.contains(part.getName()))) {
-                    throw misfit("requires the field " + part.getName() + ", so one NULL would stop this query");
+                    throw mismatch("requires the field " + part.getName() + ", so one NULL would stop this query");
                 }
                 requireFits(part.getName(), part.getType(), target);
             });
@@ -159,18 +159,18 @@ public final class RegistryWriter {
                     .filter(part -> row.getFieldNames().stream().noneMatch(part.name()::equalsIgnoreCase))
                     .findFirst()
                     .ifPresent(part -> {
-                        throw misfit("requires the field " + part.name() + ", for which there is no column");
+                        throw mismatch("requires the field " + part.name() + ", for which there is no column");
                     });
         } else if ((column instanceof ArrayType && field.kind() == Kind.ARRAY)
                 || (column instanceof MapType && field.kind() == Kind.MAP)) {
             requireFits(name, column.getChildren().get(column.getChildren().size() - 1), field.element());
         } else if (!SchemaTypes.logical(SchemaTypes.registered(column)).equals(SchemaTypes.logical(field))) {
-            throw misfit("has " + name + " as " + Types.shown(SchemaTypes.logical(field)) + ", not as "
+            throw mismatch("has " + name + " as " + Types.shown(SchemaTypes.logical(field)) + ", not as "
                     + Types.shown(column));
         }
     }
 
-    private SqlError misfit(String problem) {
+    private SqlError mismatch(String problem) {
         return new SqlError("the schema of " + subject + " " + problem
                 + "; change the columns or the schema, or write to a new topic");
     }

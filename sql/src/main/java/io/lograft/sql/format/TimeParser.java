@@ -41,7 +41,7 @@ public final class TimeParser {
                 .toFormatter(Locale.ENGLISH);
     }
 
-    /** Epoch milliseconds of an ISO 8601 time, which may be cut short. UTC unless it has an offset. */
+    /** Epoch milliseconds of an ISO 8601 time, which may be truncated. UTC unless it has an offset. */
     public static long iso(String text) {
         return parse(ISO, text, ZoneOffset.UTC);
     }

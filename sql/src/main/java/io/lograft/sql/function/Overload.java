@@ -185,7 +185,7 @@ record Overload(Method method) {
         return type == Object.class ? "any" : Types.shown(resolve(type, Map.of()));
     }
 
-    /** NULL for arguments that the function is not defined for, because one bad value must not stop a query for ever. */
+    /** NULL for arguments that the function is not defined for, because one bad value must not stop a query permanently. */
     @Nullable
     Object invoke(@Nullable Object[] arguments, boolean takesNull) {
         if (!takesNull && Arrays.asList(arguments).contains(null)) {

@@ -41,8 +41,8 @@ record CustomTypes(Call call) {
         synchronized (metastore) {
             exists = metastore.types.find(name).isPresent();
             if (!exists) {
-                requireRoom(metastore.types.all().stream(), type, TOTAL_LENGTH_MAX);
-                requireRoom(
+                requireWithinLimit(metastore.types.all().stream(), type, TOTAL_LENGTH_MAX);
+                requireWithinLimit(
                         metastore.types.all().stream()
                                 .filter(other -> Objects.equals(
                                         other.owner(), call.access().principal())),
@@ -61,7 +61,7 @@ record CustomTypes(Call call) {
     }
 
     /** Creating a type needs no right, so types must not be able to fill the catalog. */
-    private static void requireRoom(Stream<CustomType> existing, String added, int lengthMax) {
+    private static void requireWithinLimit(Stream<CustomType> existing, String added, int lengthMax) {
         if (existing.mapToInt(type -> Json.write(type).length()).sum() + added.length() > lengthMax) {
             throw new SqlError(
                     "custom types are at their limit of " + lengthMax + " characters; DROP TYPE what is unused");

@@ -177,7 +177,7 @@ public final class Executor {
     private static SqlError withHint(SqlError error, Call call) {
         String message = String.valueOf(error.getMessage());
         if (message.startsWith("Object '") || message.startsWith("Cannot find table")) {
-            // As in Kafka, the answer is the same whether or not the topic exists.
+            // As in Kafka, the response is the same whether or not the topic exists.
             call.relations()
                     .missing()
                     .filter(Topic::isValid)

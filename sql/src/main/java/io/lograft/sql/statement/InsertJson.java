@@ -55,8 +55,8 @@ public final class InsertJson {
             Column column = stream.columns().get(index);
             try {
                 row.setField(index, new JsonReader(column.name(), column.logicalType()).read(field.getValue()));
-            } catch (BadRecord misfit) {
-                throw new SqlError(String.valueOf(misfit.getMessage()));
+            } catch (BadRecord mismatch) {
+                throw new SqlError(String.valueOf(mismatch.getMessage()));
             }
         }
         services.topics().send(List.of(encoder.encode(row, null, null)));

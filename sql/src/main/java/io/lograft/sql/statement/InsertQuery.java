@@ -151,7 +151,7 @@ record InsertQuery(Call call) {
             return;
         }
         try (TransientQueries.Query admitted = call.admit(false)) {
-            // The name may have been declared anew since the lock was released.
+            // The name may have been declared again since the lock was released.
             Consumer<ContextResolvedTable> checkSink = sink -> PersistentPlan.relation(sink)
                     .ifPresent(relation -> InsertValues.requireWritable(relation, call.access()));
             call.services().runner().insert(call.request(translation, admitted), insert, checkSink, call.out());

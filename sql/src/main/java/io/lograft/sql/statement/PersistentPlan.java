@@ -111,7 +111,7 @@ final class PersistentPlan {
         TableDescriptor.Builder descriptor = TableDescriptor.forConnector(RelationFactory.IDENTIFIER)
                 .schema(schema.build())
                 .option(RelationFactory.RELATION, Json.write(sink))
-                .option(RelationFactory.STAMPS, sink.time() != null)
+                .option(RelationFactory.USES_TIMESTAMP_COLUMN, sink.time() != null)
                 .option(
                         RelationFactory.NULL_KEYS,
                         call.session().dialect().writesKeysOfNulls()

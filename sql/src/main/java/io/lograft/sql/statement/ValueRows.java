@@ -81,8 +81,8 @@ final class ValueRows {
             try {
                 JsonNode value = Objects.requireNonNull(values.get(node.expression(i)));
                 row.setField(targets.get(i), new JsonReader(field.name(), field.logicalType()).read(value));
-            } catch (BadRecord misfit) {
-                throw new SqlError(node.expression(i), String.valueOf(misfit.getMessage()));
+            } catch (BadRecord mismatch) {
+                throw new SqlError(node.expression(i), String.valueOf(mismatch.getMessage()));
             }
         }
         return row;

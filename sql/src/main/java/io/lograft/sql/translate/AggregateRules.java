@@ -113,7 +113,7 @@ final class AggregateRules {
         rules.put("TOPKDISTINCT", new Rule(2, 2, AggregateRules::topK));
     }
 
-    /** A query that uses no column gets the first from Flink, and a misfit in that inferred column would hide its record. */
+    /** A query that uses no column gets the first from Flink, and a value that does not fit this inferred column would hide its record. */
     private static Sql countRows(Invocation f) {
         List<Scope.Source> sources = f.expressions.scope.sources;
         Relation only = sources.size() == 1 ? sources.get(0).relation() : null;

@@ -33,7 +33,7 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
 /** Casts, and the common type of values that are compared or stand in one array. Flink does the rest, such as widening numbers. */
 record Coercion(Context context) {
-    /** One bad value must not stop a query for ever, so a failed cast gives NULL. See {@link Expressions#checked} about lambdas. */
+    /** One bad value must not stop a query permanently, so a failed cast gives NULL. See {@link Expressions#checked} about lambdas. */
     Sql cast(CastContext cast, Sql value, boolean inLambda) {
         Typing typing = context.typing;
         String target = Types.flink(cast.type());

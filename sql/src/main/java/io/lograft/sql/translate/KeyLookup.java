@@ -187,7 +187,7 @@ public record KeyLookup(
         private static Optional<Object> read(LogicalType type, JsonNode json) {
             try {
                 return Optional.ofNullable(new JsonReader("", type).read(json));
-            } catch (BadRecord misfit) {
+            } catch (BadRecord mismatch) {
                 return Optional.empty();
             }
         }

@@ -37,7 +37,7 @@ final class NumberRules {
                                 ? f.sql(f.expressions.context.lenientCast(), f.unchanged(), "AS INT)")
                                 : f.unchanged()));
         rules.put("TRUNC", new Rule(1, 2, NumberRules::scaled));
-        // Flink's throw on zero, NaN and infinity, and one such record would stop a query for ever.
+        // Flink's throw on zero, NaN and infinity, and one such record would stop a query permanently.
         rules.put("MOD", new Rule(2, 2, f -> f.sql("MOD(", f.arg(0), ", NULLIF(", f.arg(1), ", 0))")));
         rules.put(
                 "ROUND",

@@ -98,7 +98,7 @@ record Predicates(Expressions expressions, Context context) {
                 in.NOT() != null);
     }
 
-    /** Flink's IN would cut each number in the list to the type of the first value, and find 5 in (5.1). */
+    /** Flink's IN would truncate each number in the list to the type of the first value, and find 5 in (5.1). */
     private Sql widened(InContext in, List<Sql> values) {
         Typing typing = context.typing;
         Optional<LogicalType> own = typing.of(values.get(0)).filter(type -> type.is(LogicalTypeFamily.NUMERIC));

@@ -43,7 +43,7 @@ final class Scope {
     @Nullable
     Scope outer;
 
-    /** The columns of the sources that are no relations, as far as FROM has been translated. Empty if Flink cannot tell them. */
+    /** The columns of the sources that are no relations, as far as FROM has been translated. Empty if Flink cannot determine them. */
     final Map<SourceContext, Optional<LogicalType>> derived = new HashMap<>();
 
     /** Only with ksqlDB's semantics. */

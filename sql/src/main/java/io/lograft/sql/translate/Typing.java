@@ -93,12 +93,12 @@ final class Typing {
         return evident(sql).filter(NullType.class::isInstance).isPresent();
     }
 
-    /** Empty if the expression is invalid, or uses a column whose type Flink could not tell. */
+    /** Empty if the expression is invalid, or uses a column whose type Flink could not determine. */
     Optional<LogicalType> of(Sql sql) {
         return evident(sql)
                 .or(() -> asked.computeIfAbsent(sql, unused -> {
                     try {
-                        return Optional.of(ask(probe(sql)));
+                        return Optional.of(typeFromFlink(probe(sql)));
                     } catch (RuntimeException | AssertionError invalid) {
                         // The statement's own validation reports it, with its position.
                         return Optional.empty();
@@ -113,7 +113,7 @@ final class Typing {
     /** Throws {@code SqlError} with Flink's reason if there is none. */
     LogicalType require(Sql sql, ParserRuleContext node) {
         try {
-            return evident(sql).orElseGet(() -> ask(probe(sql)));
+            return evident(sql).orElseGet(() -> typeFromFlink(probe(sql)));
         } catch (RuntimeException | AssertionError invalid) {
             throw new SqlError(
                     node,
@@ -151,7 +151,7 @@ final class Typing {
                 : namedQueries.stream().map(Sql::toString).collect(Collectors.joining(", ", "WITH ", " " + query));
     }
 
-    private LogicalType ask(String probe) {
+    private LogicalType typeFromFlink(String probe) {
         return row(probe).getChildren().get(0);
     }
 
@@ -171,7 +171,7 @@ final class Typing {
                 .orElse(value);
     }
 
-    /** A call of a library function that is told its result's type. */
+    /** A call of a library function that is given its result's type. */
     Sql typed(ParserRuleContext node, String function, LogicalType result, List<Sql> arguments) {
         return known(
                 Sql.of(node, KsqlModule.INTERNAL + function + "(" + literal(result) + ",", arguments, ")"), result);

@@ -97,8 +97,8 @@ public final class Casts {
             return exact.setScale(decimal.getScale(), RoundingMode.HALF_UP);
         }
         if (wraps && value instanceof Number) {
-            int cut = Long.SIZE - NumberTypes.bits(type);
-            exact = BigDecimal.valueOf((exact.longValue() << cut) >> cut);
+            int unusedBits = Long.SIZE - NumberTypes.bits(type);
+            exact = BigDecimal.valueOf((exact.longValue() << unusedBits) >> unusedBits);
         }
         // A number loses its fraction. Text must fit as it is.
         return number(

@@ -134,7 +134,7 @@ public final class JsonTexts {
                 : type.is(LogicalTypeFamily.NUMERIC) ? json.isNumber() : json.isBoolean();
         try {
             return fits ? Casts.cast(type, plain(json)) : null;
-        } catch (ArithmeticException misfit) {
+        } catch (ArithmeticException mismatch) {
             throw new SqlError("a column that mostly holds " + Types.shown(type) + " has the value "
                     + Values.shown(text) + "; CAST it to a type that holds all its numbers");
         }

@@ -8,7 +8,7 @@ import org.apache.logging.log4j.Logger;
 import org.eclipse.jetty.http.HttpStatus;
 
 /**
- * What a client is told of a statement's failure.
+ * A statement's failure, as it is reported to the client.
  *
  * @param position in the script, or {@link SqlError#NOWHERE}
  * @param denied whether a right or the login is missing
@@ -16,7 +16,7 @@ import org.eclipse.jetty.http.HttpStatus;
 public record Failure(int status, String message, int position, boolean denied) {
     private static final Logger LOG = LogManager.getLogger(Failure.class);
 
-    /** Throws the cause if there is no client left to tell. */
+    /** Throws the cause if the client has disconnected. */
     public static Failure of(Throwable cause) throws Exchange.Disconnected {
         if (cause instanceof Exchange.Disconnected gone) {
             throw gone;

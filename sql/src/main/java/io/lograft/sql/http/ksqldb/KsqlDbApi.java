@@ -75,7 +75,7 @@ public final class KsqlDbApi {
                 .find(id)
                 .orElseThrow(() -> Arguments.invalid("no push or bounded query has the ID " + Values.shown(id)));
         exchange.access().requireManages(id, query.owner());
-        query.dismiss();
+        query.closeByClient();
         exchange.respond(HttpStatus.OK_200, Wire.JSON);
     }
 

@@ -85,7 +85,7 @@ final class QueryRoute implements Results {
             new Executor(services).execute(statement, session, exchange.access(), this);
         } catch (IOException | RuntimeException | AssertionError | StackOverflowError failed) {
             Failure failure = Failure.of(failed);
-            if (query == null || !query.isDismissed()) {
+            if (query == null || !query.isClosedByClient()) {
                 fail(failure.status(), Wire.error(failure, script, text));
                 return;
             }
@@ -126,7 +126,7 @@ final class QueryRoute implements Results {
             header.putObject("header").put("queryId", id == null ? "PULL" : id).put("schema", Wire.columns(type));
             write("[", Wire.bytes(header), ",\n");
         } else if (format != Format.PRINT) {
-            // Clients tell a push query by its ID.
+            // Clients recognize a push query by its ID.
             header.put("queryId", follows ? id : null);
             type.getFieldNames().forEach(header.putArray("columnNames")::add);
             type.getChildren().stream().map(Wire::type).forEach(header.putArray("columnTypes")::add);

@@ -36,7 +36,7 @@ import org.apache.flink.table.types.logical.LogicalType;
 
 /**
  * Replaces the expressions whose integers Flink would wrap around by checked ones of the same type. It works on Flink's own tree, so it also
- * reaches views and Flink SQL. The same pass applies {@link TimestampCasts} and {@link NullTreatment}.
+ * reaches views and Flink SQL. The same pass applies {@link TimestampCasts}, {@link MissingElements} and {@link NullTreatment}.
  */
 final class OverflowChecks extends RexShuttle {
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "ABS", "ROUND");
@@ -107,6 +107,9 @@ final class OverflowChecks extends RexShuttle {
                     : call.clone(
                             call.getType(),
                             List.of(library(name.equals("CAST") ? "REQUIRE_FITTING" : "FITTING", call, value)));
+        }
+        if (name.equals("ITEM") || name.equals("ELEMENT")) {
+            return MissingElements.asNull(builder, call);
         }
         if (call.getOperator() instanceof SqlAggFunction function && isExactSum(function, call.getType())) {
             RexNode argument = estimated(function, call.getOperands().get(0), false);

@@ -10,6 +10,13 @@ public final class GeoDistance extends ScalarFunction {
     private static final double RADIUS_KM = 6371;
     private static final double RADIUS_MILES = 3959;
 
+    private final boolean checksLatitudes;
+
+    /** @param checksLatitudes false for the plans that 0.2.0 stored, which continue a latitude beyond the pole */
+    GeoDistance(boolean checksLatitudes) {
+        this.checksLatitudes = checksLatitudes;
+    }
+
     public @Nullable Double eval(
             @Nullable Double lat1, @Nullable Double lon1, @Nullable Double lat2, @Nullable Double lon2) {
         return eval(lat1, lon1, lat2, lon2, "KM");
@@ -22,6 +29,9 @@ public final class GeoDistance extends ScalarFunction {
             @Nullable Double lon2,
             @Nullable String unit) {
         if (lat1 == null || lon1 == null || lat2 == null || lon2 == null || unit == null) {
+            return null;
+        }
+        if (checksLatitudes && (Math.abs(lat1) > 90 || Math.abs(lat2) > 90)) {
             return null;
         }
         double haversine = Math.pow(Math.sin(Math.toRadians(lat2 - lat1) / 2), 2)

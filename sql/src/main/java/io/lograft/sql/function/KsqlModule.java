@@ -30,6 +30,8 @@ public final class KsqlModule implements Module {
         functions.put(INTERNAL + "COLLECT_LIST", () -> new Collect.Retracting(Collect.Kind.COLLECT_LIST));
         functions.put(INTERNAL + "COLLECT_SET", () -> new Collect(Collect.Kind.COLLECT_SET));
         functions.put(INTERNAL + "CAST", () -> new LibraryFunction("CAST"));
+        functions.put(INTERNAL + "INSTR", () -> new LibraryFunction("INSTR"));
+        functions.put("GEO_DISTANCE", () -> new GeoDistance(true));
         return Map.copyOf(functions);
     }
 
@@ -45,7 +47,7 @@ public final class KsqlModule implements Module {
         functions.put("KSQL_TOPK", () -> new BoundedList(true, false, false));
         functions.put("KSQL_TOPKDISTINCT", () -> new BoundedList(true, true, false));
         functions.put("HISTOGRAM", Histogram::new);
-        functions.put("GEO_DISTANCE", GeoDistance::new);
+        functions.put("GEO_DISTANCE", () -> new GeoDistance(false));
         // Only in stored plans: these two leave NULL out.
         functions.put("KSQL_COLLECT_LIST", () -> new BoundedList.Retracting(false));
         functions.put("KSQL_COLLECT_SET", () -> new BoundedList(false, true, false));
@@ -61,6 +63,7 @@ public final class KsqlModule implements Module {
         functions.put(INTERNAL + "NEWEST", Newest::new);
         LibraryFunction.names().forEach(name -> functions.put(INTERNAL + name, () -> new LibraryFunction(name)));
         functions.put(INTERNAL + "CAST", () -> new LibraryFunction("WRAPPING_CAST"));
+        functions.put(INTERNAL + "INSTR", () -> new LibraryFunction("UTF16_INSTR"));
         return Map.copyOf(functions);
     }
 

@@ -48,7 +48,7 @@ final class StatementsRoute {
     }
 
     void handle(Exchange exchange) throws IOException, Refusal {
-        if (!exchange.header(HttpHeader.CONTENT_TYPE).startsWith("application/json")) {
+        if (!exchange.mediaTypes(HttpHeader.CONTENT_TYPE).startsWith("application/json")) {
             throw new Refusal(HttpStatus.UNSUPPORTED_MEDIA_TYPE_415, "send Content-Type: application/json");
         }
         Body body = body(exchange.body());

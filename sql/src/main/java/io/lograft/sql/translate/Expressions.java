@@ -331,7 +331,7 @@ final class Expressions extends DialectBaseVisitor<Sql> {
     /** A negative index counts from the end. */
     @Override
     public Sql visitElement(ElementContext element) {
-        Sql whole = narrowed(element.primary());
+        Sql whole = withNullableElements(element, narrowed(element.primary()));
         Sql index = visit(element.expression());
         Sql length = Sql.of(element, "CARDINALITY(", whole, ") + 1");
         if (element.expression().getText().matches("-[0-9]+")) {
@@ -342,6 +342,23 @@ final class Expressions extends DialectBaseVisitor<Sql> {
             index = Sql.of(element, "CAST(CASE WHEN", index, "< 0 THEN", length, "ELSE 0 END +", index, "AS INT)");
         }
         return typing.part(Sql.of(element, whole, "[", index, "]"), whole, Expressions::elementType);
+    }
+
+    /**
+     * Flink gives a placeholder for a missing element unless the elements can be NULL, as those of a parameter or a column can. The planner
+     * corrects that only outside of lambdas.
+     */
+    private Sql withNullableElements(ElementContext node, Sql whole) {
+        return Optional.of(whole)
+                .filter(unused -> isInCheckedLambda() && !(Scope.unwrap(node.primary()) instanceof ReferenceContext))
+                .flatMap(typing::of)
+                .filter(type -> elementType(type).isPresent())
+                .map(Types::loose)
+                .map(type -> typing.known(
+                        Sql.of(node, "CAST(", whole, "AS " + type.asSerializableString() + ")"),
+                        type,
+                        typing.usual(whole).orElse(null)))
+                .orElse(whole);
     }
 
     static Optional<LogicalType> elementType(LogicalType type) {

@@ -1,6 +1,6 @@
 package io.lograft.sql.translate;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.lograft.sql.translate.LocalFlink.run;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.sql.Fixtures;
 import io.lograft.sql.engine.FlinkErrors;
-import io.lograft.sql.format.JsonWriter;
 import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
@@ -22,9 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
-import org.apache.flink.table.api.internal.TableResultInternal;
-import org.apache.flink.table.data.RowData;
-import org.apache.flink.table.types.logical.LogicalType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -82,6 +78,13 @@ final class ExpressionsTest {
             ARRAY[STRUCT(lo := i, hi := 2), STRUCT(hi := 2, lo := i)] | [{"lo":10,"hi":2},{"lo":10,"hi":2}]
             CAST(range2 AS STRING)                             | "Struct{lo=1,hi=2}"
             CAST(range2 AS STRUCT<hi BIGINT, lo INT>)          | {"hi":2,"lo":1}
+            ARRAY[1, 2][i]                                     | null
+            ARRAY['p'][5] IS NULL                              | true
+            MAP('p' := i)['q']                                 | null
+            ARRAY[ARRAY[1]][i][1]                              | null
+            TRANSFORM(a, x => ARRAY[7, 8][x])                  | [8,null]
+            TRANSFORM(a, x => MAP(2 := 'p')[x])                | ["p",null]
+            TRANSFORM(a, x => ARRAY[PARSE_TIME('00.010', 'ss.SSS')][x - 1]) | ["00:00:00.01",null]
             ARRAY_CONCAT(a, nothing)                           | [2,5]
             MAP_UNION(m, MAP('y' := i))['y']                   | 10
             ARRAY_JOIN(ARRAY[i > 1, NULL])                     | "true,null"
@@ -401,24 +404,5 @@ final class ExpressionsTest {
                 QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, context)
                         .sql()
                         .toString());
-    }
-
-    private static List<List<String>> run(TableEnvironmentInternal flink, String sql) {
-        var result = (TableResultInternal) flink.executeSql(sql);
-        List<LogicalType> types = result.getResolvedSchema()
-                .toSourceRowDataType()
-                .getLogicalType()
-                .getChildren();
-        List<List<String>> rows = new ArrayList<>();
-        result.collectInternal()
-                .forEachRemaining(row -> rows.add(IntStream.range(0, types.size())
-                        .mapToObj(i -> new String(
-                                new JsonWriter(types.get(i))
-                                        .write(RowData.createFieldGetter(
-                                                        types.get(i).copy(true), i)
-                                                .getFieldOrNull(row)),
-                                UTF_8))
-                        .toList()));
-        return rows;
     }
 }

@@ -45,7 +45,9 @@ public final class Numbers {
 
     public static <T extends Number> List<T> generateSeries(T first, T last, long step) {
         long distance = Math.subtractExact(last.longValue(), first.longValue());
-        if (Long.signum(distance) == -Long.signum(step) || distance / step >= SERIES_LENGTH_MAX) {
+        // The quotient of the smallest distance and -1 overflows, but is right as an unsigned number.
+        if (Long.signum(distance) == -Long.signum(step)
+                || Long.compareUnsigned(distance / step, SERIES_LENGTH_MAX) >= 0) {
             throw new IllegalArgumentException("the step must lead to the end within " + SERIES_LENGTH_MAX + " values");
         }
         return LongStream.rangeClosed(0, distance / step)

@@ -51,9 +51,37 @@ public final class Strings {
         return instr(text, part, from, 1L);
     }
 
-    /** A negative start counts from the end, and searches backwards. */
+    /** Counts code points, as SUBSTRING does. A negative start counts from the end, and searches backwards. */
     @TakesNull
     public static int instr(
+            @Nullable String text, @Nullable String part, @Nullable Long from, @Nullable Long occurrence) {
+        if (text == null || from == null || from == 0) {
+            return 0;
+        }
+        int length = text.codePointCount(0, text.length());
+        if (from > length + 1L || from < -length - 1L) {
+            return 0;
+        }
+        long start = from > 0
+                ? text.offsetByCodePoints(0, from.intValue() - 1) + 1L
+                : text.offsetByCodePoints(text.length(), from.intValue() + 1) - text.length() - 1L;
+        int position = utf16Instr(text, part, start, occurrence);
+        return position == 0 ? 0 : text.codePointCount(0, position - 1) + 1;
+    }
+
+    @TakesNull
+    public static int utf16Instr(@Nullable String text, @Nullable String part) {
+        return utf16Instr(text, part, 1L, 1L);
+    }
+
+    @TakesNull
+    public static int utf16Instr(@Nullable String text, @Nullable String part, @Nullable Long from) {
+        return utf16Instr(text, part, from, 1L);
+    }
+
+    /** The INSTR of plans that 0.2.0 stored, whose positions count a character such as an emoji twice. */
+    @TakesNull
+    public static int utf16Instr(
             @Nullable String text, @Nullable String part, @Nullable Long from, @Nullable Long occurrence) {
         if (text == null || part == null || from == null || occurrence == null || from == 0 || occurrence < 1) {
             return 0;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Objects;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpHeaderValue;
@@ -56,9 +57,9 @@ public final class Exchange implements Closeable {
         return new Access(login);
     }
 
-    /** Empty if the request lacks it. */
-    public String header(HttpHeader name) {
-        return Objects.requireNonNullElse(request.getHeaders().get(name), "");
+    /** A header that names media types, in lower case, because their case has no meaning. Empty if the request lacks it. */
+    public String mediaTypes(HttpHeader name) {
+        return Objects.requireNonNullElse(request.getHeaders().get(name), "").toLowerCase(Locale.ROOT);
     }
 
     public InputStream input() {

@@ -51,7 +51,7 @@ record InsertsRoute(Services services, Exchange exchange) {
     }
 
     private boolean wantsArray() {
-        String accept = exchange.header(HttpHeader.ACCEPT);
+        String accept = exchange.mediaTypes(HttpHeader.ACCEPT);
         return accept.contains(Wire.JSON) && !accept.contains(Wire.DELIMITED);
     }
 

@@ -47,7 +47,7 @@ public final class KsqlDbApi {
     public void handle(String method, String path, Exchange exchange) throws IOException, Refusal {
         // ksqlDB takes any type, and curl's default is that of a form. Only this one lets a form on a web page carry
         // JSON.
-        if (exchange.header(HttpHeader.CONTENT_TYPE).regionMatches(true, 0, "text/plain", 0, "text/plain".length())) {
+        if (exchange.mediaTypes(HttpHeader.CONTENT_TYPE).startsWith("text/plain")) {
             throw new Refusal(HttpStatus.UNSUPPORTED_MEDIA_TYPE_415, "send Content-Type: application/json");
         }
         String[] parts = path.split("/", 3);

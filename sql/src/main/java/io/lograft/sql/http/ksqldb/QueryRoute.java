@@ -98,7 +98,7 @@ final class QueryRoute implements Results {
     }
 
     private Format format(boolean print) throws Refusal {
-        String accept = exchange.header(HttpHeader.ACCEPT);
+        String accept = exchange.mediaTypes(HttpHeader.ACCEPT);
         boolean json = accept.contains(Wire.JSON) || accept.contains("+json");
         boolean lines = streamRoute && (accept.contains(Wire.DELIMITED) || !json);
         boolean known =

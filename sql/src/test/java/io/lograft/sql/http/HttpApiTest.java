@@ -257,15 +257,18 @@ final class HttpApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "SELECT 1, application/vnd.ksql.v1+protobuf",
-        "PRINT s, application/json",
-        "PRINT s, Application/JSON; q=1"
-    })
+    @CsvSource({"SELECT 1, application/vnd.ksql.v1+protobuf", "PRINT s, application/json"})
     void aResultThatIsNotAvailableInTheAcceptedTypeIsRefused(String query, String type) throws Exception {
         HttpResponse<String> response = send(server, "/query-stream", "{'sql': '" + query + ";'}", "Accept", type);
         assertEquals(406, response.statusCode());
         assertTrue(response.body().contains("accept application/vnd.ksqlapi.delimited.v1"), response.body());
+    }
+
+    @Test
+    void theAcceptedTypeIgnoresCase() throws Exception {
+        String body = send(server, "/query", "{'ksql': 'SELECT ${missing};'}", "Accept", "Application/VND.ksql.v1+JSON")
+                .body();
+        assertEquals(40_001, Json.MAPPER.readTree(body).path("error_code").asInt(), body);
     }
 
     private static HttpResponse<String> statements(String body) throws Exception {

@@ -83,12 +83,12 @@ public final class Executor {
 
     private static Session execute(Call call) throws IOException, CommandFailure {
         Statement statement = call.statement();
-        if (statement.namesFlinkConnector() || (call.session().isFlinkDialect() && statement.isQuery())) {
+        if (statement.namesFlinkConnector() || (call.session().isFlinkSql() && statement.isQuery())) {
             return new FlinkStatement(call).execute();
         }
         StatementContext tree;
         try {
-            tree = (call.session().followsKsqlDb() ? statement.inUpperCase() : statement).parse();
+            tree = call.session().dialect().parse(statement);
         } catch (SqlError.Syntax ours) {
             statement.usingInCreate().ifPresent(using -> {
                 throw new SqlError(
@@ -177,7 +177,7 @@ public final class Executor {
     private static SqlError withHint(SqlError error, Call call) {
         String message = String.valueOf(error.getMessage());
         if (message.startsWith("Object '") || message.startsWith("Cannot find table")) {
-            // As in Kafka, the answer is the same whether or not the topic exists.
+            // As in Kafka, the response is the same whether or not the topic exists.
             call.relations()
                     .missing()
                     .filter(Topic::isValid)

@@ -14,6 +14,7 @@ import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.KsqlDbLimits;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
+import io.lograft.sql.translate.TableChanges;
 import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** INSERT INTO ... SELECT: a persistent query, or in batch mode one run over the existing records. */
 record InsertQuery(Call call) {
     void execute(InsertQueryContext insert) throws IOException {
-        if (call.session().followsKsqlDb()
+        if (call.session().dialect().enforcesKsqlDbLimits()
                 && call.relations()
                         .find(Words.text(insert.objectName()))
                         .filter(Relation::table)
@@ -69,8 +70,8 @@ record InsertQuery(Call call) {
         try {
             Translation translation = QueryTranslator.translate(insert.topQuery(), Target.TABLE, context);
             return Optional.of(translation)
-                    .filter(found ->
-                            !found.result().untimed() && hasKeyOf(table, new PersistentPlan(call, found).columns()));
+                    .filter(found -> found.result().changes() != TableChanges.OTHER
+                            && hasKeyOf(table, new PersistentPlan(call, found).columns()));
         } catch (SqlError notDerivable) {
             return Optional.empty();
         }
@@ -150,7 +151,7 @@ record InsertQuery(Call call) {
             return;
         }
         try (TransientQueries.Query admitted = call.admit(false)) {
-            // The name may have been declared anew since the lock was released.
+            // The name may have been declared again since the lock was released.
             Consumer<ContextResolvedTable> checkSink = sink -> PersistentPlan.relation(sink)
                     .ifPresent(relation -> InsertValues.requireWritable(relation, call.access()));
             call.services().runner().insert(call.request(translation, admitted), insert, checkSink, call.out());

@@ -1,6 +1,6 @@
 package io.lograft.sql.translate;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.lograft.sql.translate.LocalFlink.run;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.sql.Fixtures;
 import io.lograft.sql.engine.FlinkErrors;
-import io.lograft.sql.format.JsonWriter;
 import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
@@ -22,13 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
-import org.apache.flink.table.api.internal.TableResultInternal;
-import org.apache.flink.table.data.RowData;
-import org.apache.flink.table.types.logical.LogicalType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs translated expressions on one row. */
@@ -81,6 +78,13 @@ final class ExpressionsTest {
             ARRAY[STRUCT(lo := i, hi := 2), STRUCT(hi := 2, lo := i)] | [{"lo":10,"hi":2},{"lo":10,"hi":2}]
             CAST(range2 AS STRING)                             | "Struct{lo=1,hi=2}"
             CAST(range2 AS STRUCT<hi BIGINT, lo INT>)          | {"hi":2,"lo":1}
+            ARRAY[1, 2][i]                                     | null
+            ARRAY['p'][5] IS NULL                              | true
+            MAP('p' := i)['q']                                 | null
+            ARRAY[ARRAY[1]][i][1]                              | null
+            TRANSFORM(a, x => ARRAY[7, 8][x])                  | [8,null]
+            TRANSFORM(a, x => MAP(2 := 'p')[x])                | ["p",null]
+            TRANSFORM(a, x => ARRAY[PARSE_TIME('00.010', 'ss.SSS')][x - 1]) | ["00:00:00.01",null]
             ARRAY_CONCAT(a, nothing)                           | [2,5]
             MAP_UNION(m, MAP('y' := i))['y']                   | 10
             ARRAY_JOIN(ARRAY[i > 1, NULL])                     | "true,null"
@@ -161,23 +165,25 @@ final class ExpressionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachExpressionHasItsValue(boolean ksqlDb) throws Exception {
+    @EnumSource
+    void eachExpressionHasItsValue(Dialect dialect) throws Exception {
         for (String table : List.of(CASES, AGGREGATES)) {
             List<String[]> cases =
                     table.lines().map(line -> line.split(" +\\| ", -1)).toList();
-            List<String> values = rows(cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")), ksqlDb)
+            List<String> values = rows(cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")), dialect)
                     .get(0);
             assertAll(IntStream.range(0, cases.size())
                     .mapToObj(i -> () -> assertEquals(
-                            cases.get(i)[ksqlDb ? cases.get(i).length - 1 : 1], values.get(i), cases.get(i)[0])));
+                            cases.get(i)[dialect == Dialect.KSQLDB ? cases.get(i).length - 1 : 1],
+                            values.get(i),
+                            cases.get(i)[0])));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anExpressionHasTheSameValueAtAnyDepth(boolean ksqlDb) throws Exception {
-        RandomExpressions random = new RandomExpressions(new Random(ksqlDb ? 1 : 2));
+    @EnumSource
+    void anExpressionHasTheSameValueAtAnyDepth(Dialect dialect) throws Exception {
+        RandomExpressions random = new RandomExpressions(new Random(dialect == Dialect.KSQLDB ? 1 : 2));
         List<String> expressions = Stream.concat(
                         Stream.of(
                                 "i IN (10.1)",
@@ -187,10 +193,10 @@ final class ExpressionsTest {
                         Stream.generate(() -> random.any(2)).limit(Integer.getInteger("lograft.expressions", 12)))
                 .toList();
         String select = "SELECT " + String.join(", ", expressions) + " FROM ";
-        List<String> direct = query(select + "s", ksqlDb).get(0);
+        List<String> direct = query(select + "s", dialect).get(0);
         for (String nested : List.of(
                 "WITH w AS (SELECT * FROM s) " + select + "(SELECT * FROM (SELECT * FROM w) x)", select + "viewed")) {
-            List<String> values = query(nested, ksqlDb).get(0);
+            List<String> values = query(nested, dialect).get(0);
             assertAll(IntStream.range(0, expressions.size())
                     .mapToObj(i -> () -> assertEquals(direct.get(i), values.get(i), expressions.get(i))));
         }
@@ -201,7 +207,7 @@ final class ExpressionsTest {
     void anUnnestedColumnHasItsType() throws Exception {
         assertEquals(
                 List.of("false"),
-                query("SELECT u.e IN (2.1, 5.1) FROM s o, UNNEST(o.a) u(e)", false)
+                query("SELECT u.e IN (2.1, 5.1) FROM s o, UNNEST(o.a) u(e)", Dialect.STANDARD)
                         .get(0));
     }
 
@@ -209,7 +215,8 @@ final class ExpressionsTest {
     @Tag("long")
     void aSumOfLargeDistinctValuesThatFitsIsExact() throws Exception {
         assertEquals(
-                List.of(List.of("2305843009213693953")), rows("SUM(DISTINCT ROWOFFSET + 1152921504606846976)", false));
+                List.of(List.of("2305843009213693953")),
+                rows("SUM(DISTINCT ROWOFFSET + 1152921504606846976)", Dialect.STANDARD));
     }
 
     @ParameterizedTest
@@ -229,7 +236,7 @@ final class ExpressionsTest {
             })
     @Tag("long")
     void noNumberWraps(String expression) {
-        assertDoesNotFit(() -> rows(expression, false));
+        assertDoesNotFit(() -> rows(expression, Dialect.STANDARD));
     }
 
     @ParameterizedTest
@@ -300,9 +307,9 @@ final class ExpressionsTest {
         String sizes =
                 "SELECT ARRAY_LENGTH(COLLECT_SET(e)), ARRAY_LENGTH(COLLECT_LIST(e)), CARDINALITY(HISTOGRAM(CAST(e AS STRING)))"
                         + " FROM (SELECT EXPLODE(GENERATE_SERIES(1, i * %d)) AS e FROM s)";
-        assertEquals(List.of(List.of("50000", "100000", "50000")), query(sizes.formatted(5_000), false));
-        String cause =
-                FlinkErrors.cause(assertThrows(RuntimeException.class, () -> query(sizes.formatted(5_001), false)));
+        assertEquals(List.of(List.of("50000", "100000", "50000")), query(sizes.formatted(5_000), Dialect.STANDARD));
+        String cause = FlinkErrors.cause(
+                assertThrows(RuntimeException.class, () -> query(sizes.formatted(5_001), Dialect.STANDARD)));
         assertTrue(cause.contains("COLLECT_LIST has 100001 values"), cause);
     }
 
@@ -320,7 +327,7 @@ final class ExpressionsTest {
                 """.lines().map(line -> line.split(" +\\| ", -1)).toList();
         String select = "SELECT " + cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")) + " FROM "
                 + GAPS + " ORDER BY t";
-        List<List<String>> rows = translated ? query(select, false) : run(open(), select);
+        List<List<String>> rows = translated ? query(select, Dialect.STANDARD) : run(open(), select);
         assertEquals(
                 cases.stream().map(line -> line[1]).toList(),
                 IntStream.range(0, cases.size())
@@ -354,7 +361,7 @@ final class ExpressionsTest {
                         "SELECT SUM(i), CAST(TUMBLE_END" + day
                                 + " AS DATE) FROM (SELECT i, TIMESTAMPADD(SECOND, i, early) AS t FROM s) GROUP BY TUMBLE"
                                 + day,
-                        false));
+                        Dialect.STANDARD));
     }
 
     private static void assertDoesNotFit(Executable query) {
@@ -366,7 +373,8 @@ final class ExpressionsTest {
     void severalExplodesAreZipped() throws Exception {
         assertEquals(
                 "[[2, [null], 1, 2], [5, [10], 1, 2], [null, null, 1, 2]]",
-                rows("EXPLODE(a), CUBE_EXPLODE(ARRAY[i]), range2->*, EXPLODE(ARRAY[1, 2, 3])", false).stream()
+                rows("EXPLODE(a), CUBE_EXPLODE(ARRAY[i]), range2->*, EXPLODE(ARRAY[1, 2, 3])", Dialect.STANDARD)
+                        .stream()
                         .limit(3)
                         .map(row -> row.subList(0, 4))
                         .toList()
@@ -382,38 +390,19 @@ final class ExpressionsTest {
         return flink;
     }
 
-    private static List<List<String>> rows(String select, boolean ksqlDb) throws Exception {
-        return query("SELECT " + select + " FROM s", ksqlDb);
+    private static List<List<String>> rows(String select, Dialect dialect) throws Exception {
+        return query("SELECT " + select + " FROM s", dialect);
     }
 
-    private static List<List<String>> query(String text, boolean ksqlDb) throws Exception {
+    private static List<List<String>> query(String text, Dialect dialect) throws Exception {
         TableEnvironmentInternal flink = open();
         var query = ((SelectStatementContext) new Script(text).next().parse()).topQuery();
         Context context =
-                new Context(name -> Optional.of(RELATION).filter(s -> s.name().equals(name)), ksqlDb, () -> flink);
+                new Context(name -> Optional.of(RELATION).filter(s -> s.name().equals(name)), dialect, () -> flink);
         return run(
                 flink,
                 QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, context)
                         .sql()
                         .toString());
-    }
-
-    private static List<List<String>> run(TableEnvironmentInternal flink, String sql) {
-        var result = (TableResultInternal) flink.executeSql(sql);
-        List<LogicalType> types = result.getResolvedSchema()
-                .toSourceRowDataType()
-                .getLogicalType()
-                .getChildren();
-        List<List<String>> rows = new ArrayList<>();
-        result.collectInternal()
-                .forEachRemaining(row -> rows.add(IntStream.range(0, types.size())
-                        .mapToObj(i -> new String(
-                                new JsonWriter(types.get(i))
-                                        .write(RowData.createFieldGetter(
-                                                        types.get(i).copy(true), i)
-                                                .getFieldOrNull(row)),
-                                UTF_8))
-                        .toList()));
-        return rows;
     }
 }

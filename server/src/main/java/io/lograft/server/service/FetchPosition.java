@@ -1,9 +1,9 @@
 package io.lograft.server.service;
 
-import com.google.protobuf.ByteString;
 import io.lograft.base.ReadBuffers;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.partition.PartitionReader;
 import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
@@ -75,7 +75,8 @@ final class FetchPosition {
         // A read that waited must not ask for more than it waited for.
         int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);
         neededBytes = 0;
-        source.read(bytes, new Reader(lease));
+        Read read = new Read(lease);
+        new PartitionReader(source, stream.loop()::run, read, read.buffer, read).start(bytes);
     }
 
     /** Ends the subscription if the caller may not read it any more. */
@@ -130,62 +131,52 @@ final class FetchPosition {
         }
     }
 
-    /** Takes one read's outcome, on the partition's loop. */
-    private final class Reader implements FetchSubscription.Reader {
+    /** One read's memory, and its outcome. */
+    private final class Read implements PartitionReader.Memory, PartitionReader.Receiver {
         private final FetchWindow.Lease memory;
         private final ReadBuffers.Loan buffer = stream.newBuffer();
-        private volatile int askedBytes;
-        private long stableOffset;
 
-        private Reader(FetchWindow.Lease memory) {
+        private Read(FetchWindow.Lease memory) {
             this.memory = memory;
         }
 
         @Override
-        public boolean reserve(int bytes) {
-            askedBytes = bytes;
-            return memory.tryGrowTo(bytes);
+        public boolean tryGrowTo(int totalBytes) {
+            return memory.tryGrowTo(totalBytes);
         }
 
         @Override
-        public ReadBuffers.Loan buffer() {
-            return buffer;
+        public void release() {
+            memory.release();
         }
 
         @Override
-        public void onBounds(long highWatermark, long lastStableOffset, long logStartOffset) {
-            stableOffset = lastStableOffset;
-        }
-
-        @Override
-        public void onNoMemory() {
-            stream.loop().run(() -> retry(askedBytes));
-        }
-
-        @Override
-        public void onParked() {
+        public void pause() {
             if (memory.release()) {
                 stream.loop().run(stream::schedulePump);
             }
         }
 
         @Override
-        public void onBatches(List<ByteBuffer> batches, long next, long highWatermark, long logStartOffset) {
+        public void onNoMemory(int needed, PartitionReader.Bounds bounds) {
+            retry(needed);
+        }
+
+        @Override
+        public void onBatches(List<ByteBuffer> batches, long next, PartitionReader.Bounds bounds) {
             int bytes = 0;
             for (ByteBuffer batch : batches) {
                 bytes += batch.remaining();
             }
-
-            ByteString joined = Payloads.concatenate(batches, bytes);
             FetchData.Builder data = FetchData.newBuilder()
-                    .setHighWatermark(highWatermark)
-                    .setLogStartOffset(logStartOffset)
-                    .setBatches(joined)
+                    .setHighWatermark(bounds.highWatermark())
+                    .setLogStartOffset(bounds.logStartOffset())
+                    .setBatches(Payloads.concatenate(batches, bytes))
                     .setDivergedEndOffset(-1);
             if (request.getReadCommitted()) {
-                data.setLastStableOffset(stableOffset);
+                data.setLastStableOffset(Math.max(0, bounds.lastStableOffset()));
             }
-            stream.loop().run(() -> onData(data, next, buffer));
+            onData(data, next, buffer);
         }
 
         @Override
@@ -199,7 +190,7 @@ final class FetchPosition {
             if (end.error().refreshMetadata()) {
                 data.setLeader(Hints.message(partitions.leaderOf(fetch, id, end.leader())));
             }
-            stream.loop().run(() -> onData(data, nextOffset, buffer));
+            onData(data, nextOffset, buffer);
         }
     }
 }

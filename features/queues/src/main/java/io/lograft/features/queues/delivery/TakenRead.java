@@ -1,6 +1,8 @@
 package io.lograft.features.queues.delivery;
 
+import io.lograft.base.ReadBuffers;
 import io.lograft.base.Timer;
+import io.lograft.broker.partition.PartitionReader;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.features.queues.window.Taken;
 import io.lograft.proto.batch.RecordBatch;
@@ -12,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the batches that hold some records. Its caller has reserved their size. Used once, on the partition's loop. */
-final class TakenRead implements FetchSubscription.Reader {
+final class TakenRead implements PartitionReader.Memory, PartitionReader.Receiver {
     private static final String NO_MEMORY = "response.bytes.max is used up";
 
     private static final long TIMEOUT_MS = 10_000;
@@ -48,7 +50,7 @@ final class TakenRead implements FetchSubscription.Reader {
     private final List<Taken.Delivery> found = new ArrayList<>();
     private final List<Taken.Delivery> missing = new ArrayList<>(0);
     private final Timer deadline;
-    private @Nullable FetchSubscription source;
+    private @Nullable PartitionReader reader;
     private int next;
     private int bytesLeft;
 
@@ -72,13 +74,14 @@ final class TakenRead implements FetchSubscription.Reader {
 
     private void read() {
         if (!done) {
-            source = led.subscribe(taken.records().get(next).offset(), false);
-            source.read(Math.max(1, bytesLeft), this);
+            FetchSubscription source = led.subscribe(taken.records().get(next).offset(), false);
+            reader = new PartitionReader(source, led.loop()::run, this, ReadBuffers.NONE.newLoan(), this);
+            reader.start(bytesLeft);
         }
     }
 
     @Override
-    public void onBatches(List<ByteBuffer> read, long nextOffset, long highWatermark, long logStartOffset) {
+    public void onBatches(List<ByteBuffer> read, long nextOffset, PartitionReader.Bounds bounds) {
         RecordBatch batch = new RecordBatch();
         for (ByteBuffer buffer : read) {
             for (int at = buffer.position(); at < buffer.limit(); at = batch.endPosition()) {
@@ -111,15 +114,19 @@ final class TakenRead implements FetchSubscription.Reader {
     }
 
     @Override
-    public synchronized void onParked() {
+    public synchronized void pause() {
         if (releasedBytes == 0 && bytesLeft > 0) {
             releasedBytes = bytesLeft;
             memory.release(releasedBytes);
         }
     }
 
+    /** The caller releases its reservation. */
     @Override
-    public synchronized boolean reserve(int bytes) {
+    public void release() {}
+
+    @Override
+    public synchronized boolean tryGrowTo(int totalBytes) {
         if (releasedBytes > 0 && !done && memory.takeBack(releasedBytes)) {
             releasedBytes = 0;
         }
@@ -127,7 +134,7 @@ final class TakenRead implements FetchSubscription.Reader {
     }
 
     @Override
-    public void onNoMemory() {
+    public void onNoMemory(int neededBytes, PartitionReader.Bounds bounds) {
         finish(NO_MEMORY, -1);
     }
 
@@ -144,7 +151,7 @@ final class TakenRead implements FetchSubscription.Reader {
             done = true;
         }
         deadline.cancel();
-        Objects.requireNonNull(source).close();
+        Objects.requireNonNull(reader).cancel();
         then.accept(new Result(failure, batches, found, missing, logStartOffset));
     }
 }

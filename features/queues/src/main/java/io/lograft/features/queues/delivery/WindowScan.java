@@ -1,8 +1,10 @@
 package io.lograft.features.queues.delivery;
 
 import io.lograft.base.LograftException;
+import io.lograft.base.ReadBuffers;
 import io.lograft.base.Timer;
 import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.partition.PartitionReader;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.features.queues.window.Window;
 import io.lograft.proto.batch.DeliveryDelay;
@@ -15,7 +17,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Fills a window from the log, with each record's key hash and delay. Holds no record beyond its call. Owned by the partition's loop. */
-final class WindowScan implements FetchSubscription.Reader {
+final class WindowScan implements PartitionReader.Receiver {
     private static final int BYTES_MIN = 16 << 10;
     private static final int BYTES_MAX = 1 << 20;
     private static final long RETRY_MS = 100;
@@ -32,6 +34,7 @@ final class WindowScan implements FetchSubscription.Reader {
     private final MemoryPool.Reservation memory;
     private final RecordPart key = new RecordPart(KEY_BYTES_MAX, DeliveryDelay.HEADER);
     private @Nullable FetchSubscription source;
+    private @Nullable PartitionReader reader;
     private boolean readCommitted;
     private long recordBytes = 256;
 
@@ -40,10 +43,6 @@ final class WindowScan implements FetchSubscription.Reader {
 
     private int awaitedSpace;
     private Timer splitTimer = () -> {};
-
-    // Guarded by this.
-    private int askedBytes;
-    private boolean closed;
 
     private boolean full;
 
@@ -58,9 +57,7 @@ final class WindowScan implements FetchSubscription.Reader {
     void proceed() {
         if (source != null && readCommitted != window.settings().readCommitted()) {
             // A parked read has the old bound. One in progress is dropped.
-            source.close();
-            source = null;
-            memory.release();
+            cancelRead();
         }
         int capacity = led.node().capacity(window);
         if (source == null && window.space(capacity) >= awaitedSpace && hasSpace(window, capacity)) {
@@ -79,24 +76,25 @@ final class WindowScan implements FetchSubscription.Reader {
 
     private void read() {
         long wanted = recordBytes * window.space(led.node().capacity(window));
-        Objects.requireNonNull(source).read((int) Math.max(BYTES_MIN, Math.min(BYTES_MAX, wanted)), this);
+        reader = new PartitionReader(
+                Objects.requireNonNull(source),
+                led.loop()::run,
+                PartitionReader.Memory.of(memory),
+                ReadBuffers.NONE.newLoan(),
+                this);
+        reader.start((int) Math.max(BYTES_MIN, Math.min(BYTES_MAX, wanted)));
     }
 
     void close() {
-        synchronized (this) {
-            closed = true;
-        }
-        memory.release();
         splitTimer.cancel();
-        if (source != null) {
-            source.close();
-        }
+        cancelRead();
     }
 
-    @Override
-    public synchronized boolean reserve(int bytes) {
-        askedBytes = bytes;
-        return !closed && memory.tryGrowTo(bytes);
+    private void cancelRead() {
+        if (reader != null) {
+            reader.cancel();
+        }
+        source = null;
     }
 
     @Override
@@ -105,31 +103,32 @@ final class WindowScan implements FetchSubscription.Reader {
     }
 
     @Override
-    public void onParked() {
-        memory.release();
+    public boolean watchesParking() {
+        return true;
     }
 
     @Override
-    public synchronized void onNoMemory() {
+    public void onParked(PartitionReader.Bounds bounds) {
+        window.dropBelow(bounds.logStartOffset());
+    }
+
+    @Override
+    public void onNoMemory(int neededBytes, PartitionReader.Bounds bounds) {
+        window.dropBelow(bounds.logStartOffset());
         FetchSubscription asking = source;
         Runnable again = () -> led.schedule(0, () -> {
             if (Objects.equals(source, asking)) {
                 read();
             }
         });
-        memory.release();
-        if (memory.reserve(askedBytes, again)) {
+        if (memory.reserve(neededBytes, again)) {
             again.run();
         }
     }
 
     @Override
-    public void onBounds(long highWatermark, long lastStableOffset, long logStartOffset) {
-        window.dropBelow(logStartOffset);
-    }
-
-    @Override
-    public void onBatches(List<ByteBuffer> batches, long nextOffset, long highWatermark, long logStartOffset) {
+    public void onBatches(List<ByteBuffer> batches, long nextOffset, PartitionReader.Bounds bounds) {
+        window.dropBelow(bounds.logStartOffset());
         int capacity = led.node().capacity(window);
         RecordBatch batch = new RecordBatch();
         full = false;
@@ -214,7 +213,6 @@ final class WindowScan implements FetchSubscription.Reader {
     public void onEnd(FetchSubscription.End end) {
         FetchSubscription ended = source;
         boolean deleted = end.logStartOffset() > window.scanOffset();
-        memory.release();
         window.dropBelow(end.logStartOffset());
         led.schedule(deleted ? 0 : RETRY_MS, () -> {
             if (Objects.equals(source, ended)) {

@@ -70,7 +70,8 @@ class ShareFetchTest {
                         BatchBuilder batch = new BatchBuilder(128, BYTES);
                         batch.tryAppend(0, null, null, List.of());
                         loop.schedule(
-                                reader instanceof TakenRead ? readMs : 0,
+                                // Only the scan of a window reads every batch again.
+                                reader.readsAgain(0) ? 0 : readMs,
                                 () -> reader.onBatches(List.of(batch.build(-1, (short) -1, -1)), 1, 1, 0));
                     }
                 }

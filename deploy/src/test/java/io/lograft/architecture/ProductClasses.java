@@ -25,6 +25,7 @@ final class ProductClasses {
         "io.lograft.metadata.ratis..",
         "io.lograft.client.grpc..",
         "io.lograft.server..",
+        "io.lograft.features.api.option",
         "io.lograft.features.links",
         "io.lograft.features.links.schemas",
         "io.lograft.features.tiering.store",

@@ -20,7 +20,7 @@ final class SuitesTest {
     @Test
     void eachClassWithALongTestIsInOneSuite() throws IOException {
         List<String> tagged = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(ROOT)) {
+        try (Stream<Path> modules = Stream.concat(Files.list(ROOT), Files.list(ROOT.resolve("features")))) {
             for (Path tests : modules.map(module -> module.resolve("src/test/java"))
                     .filter(Files::isDirectory)
                     .toList()) {

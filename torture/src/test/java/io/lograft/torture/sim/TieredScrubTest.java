@@ -249,6 +249,48 @@ class TieredScrubTest {
     }
 
     @Test
+    void aNewLeaderThatFindsNoManifestLetsNothingBeEvictedAndRebuildsItThroughFailures() {
+        upload("delete");
+        region.await(
+                "Upload", () -> uploadedEnds(ReplicaState.FOLLOWING).stream().allMatch(end -> end > 0));
+        SimulatedNode leader = region.cluster()
+                .nodes()
+                .get(region.cluster()
+                                .newestImage()
+                                .partition(region.partitions().get(0))
+                                .leader()
+                        - 1);
+
+        leader.kill();
+        objects().keySet().removeIf(name -> name.endsWith("/0/" + PartitionObjects.MANIFEST));
+
+        scheduler.runUntil(
+                "nothing may be evicted",
+                () -> uploadedEnds(ReplicaState.LEADING).equals(List.of(0L)),
+                30_000);
+        store.setFaultsPerMille(50);
+        region.await(
+                "Rebuild",
+                () -> objects().keySet().stream().anyMatch(name -> name.endsWith("/0/" + PartitionObjects.MANIFEST)));
+        store.setFaultsPerMille(0);
+        leader.restart();
+        assertStoreIsComplete();
+    }
+
+    /** Of the first partition's replicas in this role. */
+    private List<Long> uploadedEnds(ReplicaState role) {
+        List<Long> ends = new ArrayList<>();
+        region.cluster()
+                .nodes()
+                .forEach(node -> node.forEachPartition(replica -> {
+                    if (replica.id().equals(region.partitions().get(0)) && replica.role() == role) {
+                        ends.add(replica.log().uploadedEndOffset());
+                    }
+                }));
+        return ends;
+    }
+
+    @Test
     void aDamagedManifestIsWrittenAgainOnceItIsDeleted() {
         upload("delete");
         String name = dataObjects().get(0).replaceFirst("data/.*", PartitionObjects.MANIFEST);

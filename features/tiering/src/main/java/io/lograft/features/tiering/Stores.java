@@ -31,6 +31,10 @@ final class Stores {
                     "software.amazon.awssdk.services.s3.S3Client",
                     false,
                     getClass().getClassLoader());
+            Class.forName(
+                    "software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient",
+                    false,
+                    getClass().getClassLoader());
         } catch (ClassNotFoundException absent) {
             throw new LograftException(
                     ErrorCode.INVALID_CONFIG,

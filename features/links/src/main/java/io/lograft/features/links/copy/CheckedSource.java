@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
@@ -52,6 +53,13 @@ public record CheckedSource(Source source, EventLoop loop) implements Source {
             }
         }
         return offsets;
+    }
+
+    /** Old brokers stored an offset for any partition number. */
+    private static Map<TopicPartition, Committed> withoutNegativePartitions(Map<TopicPartition, Committed> offsets) {
+        Map<TopicPartition, Committed> valid = new TreeMap<>(offsets);
+        valid.keySet().removeIf(partition -> partition.partition() < 0);
+        return valid;
     }
 
     @Override
@@ -106,7 +114,7 @@ public record CheckedSource(Source source, EventLoop loop) implements Source {
 
     @Override
     public CompletableFuture<Map<TopicPartition, Committed>> committed(Group group, Set<String> topics) {
-        return read(() -> source.committed(group, topics));
+        return read(() -> source.committed(group, topics).thenApply(CheckedSource::withoutNegativePartitions));
     }
 
     @Override

@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads what a client has said about a link. Mistakes are thrown as {@link LograftException}. */
 final class Definition {
     private static final int TEXT_LENGTH_MAX = 10_000;
+    private static final int EXPANDED_LENGTH_MAX = 1_000_000;
     private static final int PROPERTIES_LENGTH_MAX = 1 << 20;
 
     private Definition() {}
@@ -54,13 +56,30 @@ final class Definition {
 
     /** The empty pattern matches every name. */
     static Predicate<String> topics(String pattern) {
+        if (PatternSize.of(bounded(pattern)) > EXPANDED_LENGTH_MAX) {
+            throw tooComplex(pattern);
+        }
         try {
-            Pattern compiled = Pattern.compile(pattern.isEmpty() ? ".*" : bounded(pattern));
-            return compiled::matches;
+            Pattern compiled = withinStack(pattern, () -> Pattern.compile(pattern.isEmpty() ? ".*" : pattern));
+            return name -> withinStack(pattern, () -> compiled.matches(name));
         } catch (PatternSyntaxException malformed) {
             throw invalid("the topics' pattern " + Values.shown(pattern) + " is invalid (" + malformed.getDescription()
                     + "); use RE2 syntax, such as orders.*|payments");
         }
+    }
+
+    /** The library compiles and matches recursively, and has no limit of its own. */
+    private static <T> T withinStack(String pattern, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (StackOverflowError tooDeep) {
+            throw tooComplex(pattern);
+        }
+    }
+
+    private static LograftException tooComplex(String pattern) {
+        return invalid("the topics' pattern " + Values.shown(pattern)
+                + " nests or repeats too much; simplify it, and use * or + instead of counts");
     }
 
     private static String bounded(String text) {

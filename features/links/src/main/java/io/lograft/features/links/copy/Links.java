@@ -158,8 +158,11 @@ public final class Links implements Feature {
             }
             requests.incrementAndGet();
             LocalCluster cluster = links.cluster();
-            return LoopFutures.on(cluster.loop(), cluster::current)
-                    .thenCompose(current -> call.apply(new LinkRequests(links, cluster, current), message))
+            return LoopFutures.on(
+                            cluster.loop(),
+                            () -> cluster.current()
+                                    .thenCompose(
+                                            current -> call.apply(new LinkRequests(links, cluster, current), message)))
                     .whenComplete((response, failure) -> requests.decrementAndGet());
         });
     }

@@ -10,6 +10,8 @@ import java.util.List;
 
 /** The whole batches of a fetch response. */
 final class SourceBatches {
+    private static final long BEYOND_HIGH_WATERMARK_MAX = Integer.MAX_VALUE;
+
     private SourceBatches() {}
 
     /** Throws {@link Stop} at a batch of an older format, unless there are batches before it. */
@@ -43,7 +45,18 @@ final class SourceBatches {
         if (fetched.error() != ErrorCode.NONE) {
             throw new LograftException(fetched.error(), fetched.message());
         }
-        return of(fetched.batches());
+        List<RecordBatch> batches = of(fetched.batches());
+        for (RecordBatch batch : batches) {
+            // No checksum covers the base offset. Kafka may return batches a little beyond the high watermark that it
+            // reports.
+            if (batch.baseOffset() < 0 || batch.baseOffset() - fetched.highWatermark() > BEYOND_HIGH_WATERMARK_MAX) {
+                throw new LograftException(
+                        ErrorCode.CORRUPT_BATCH,
+                        "the source sent a batch at offset " + batch.baseOffset() + " with a high watermark of "
+                                + fetched.highWatermark() + "; check the source's log for damage");
+            }
+        }
+        return batches;
     }
 
     /** Whether compaction or retention has removed a batch between this offset and the end of these. */

@@ -3,6 +3,7 @@ package io.lograft.features.links.kafka;
 import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.text.Values;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ final class Brokers {
         for (int i = 1; i < Math.min(all.size(), bootstrap.size() + 2); i++) {
             int next = (first + i) % all.size();
             result = result.exceptionallyCompose(failure -> {
+                var unused = LoopFutures.expected(failure);
                 firstTried = next;
                 return describe(all.get(next), request);
             });

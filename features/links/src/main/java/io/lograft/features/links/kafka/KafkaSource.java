@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
@@ -248,6 +249,13 @@ public final class KafkaSource implements Source {
         });
     }
 
+    private static <T> Function<Throwable, T> ifRefused(T unknown) {
+        return failure -> {
+            var unused = LoopFutures.expected(failure);
+            return unknown;
+        };
+    }
+
     @Override
     public CompletableFuture<Accounts> accounts() {
         var users = brokers.askLast(
@@ -255,20 +263,20 @@ public final class KafkaSource implements Source {
                         0,
                         0,
                         DescribeUserScramCredentialsResponseData.class)
-                .exceptionally(unknown -> new DescribeUserScramCredentialsResponseData());
+                .exceptionally(ifRefused(new DescribeUserScramCredentialsResponseData()));
         var quotas = brokers.askLast(
                         new DescribeClientQuotasRequestData(), 0, 1, DescribeClientQuotasResponseData.class)
                 .thenApply(response -> response.errorCode() != Errors.NONE.code()
                         ? -1
                         : response.entries() == null ? 0 : response.entries().size())
-                .exceptionally(unknown -> -1);
+                .exceptionally(ifRefused(-1));
         var tokens = brokers.askLast(
                         new DescribeDelegationTokenRequestData().setOwners(null),
                         1,
                         3,
                         DescribeDelegationTokenResponseData.class)
                 .thenApply(response -> response.tokens().size())
-                .exceptionally(unknown -> 0);
+                .exceptionally(ifRefused(0));
         return CompletableFuture.allOf(users, quotas, tokens)
                 .thenApply(nothing -> new Accounts(
                         users.join().results().stream()

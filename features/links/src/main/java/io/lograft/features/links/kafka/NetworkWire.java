@@ -109,6 +109,10 @@ public final class NetworkWire implements Wire {
         } catch (RuntimeException failed) {
             ended = "the connection to the source cannot be set up: " + properties.explain(failed);
             Time.SYSTEM.sleep(BACKOFF_MAX_MS);
+        } catch (Error fatal) {
+            loop.execute(() -> {
+                throw fatal;
+            });
         }
         properties.release();
         running.set(false);

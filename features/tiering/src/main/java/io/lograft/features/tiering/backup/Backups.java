@@ -51,8 +51,8 @@ final class Backups {
             deletionProblem = "";
         }
 
-        return CompletableFuture.allOf(
-                savesMetadata(cluster.image()) ? saveMetadata() : LoopFutures.done(), saveCoverage());
+        return LoopFutures.allDone(
+                List.of(savesMetadata(cluster.image()) ? saveMetadata() : LoopFutures.done(), saveCoverage()));
     }
 
     /** A folder that was listed before the metadata was read, and has no topic in it, belongs to a deleted one. */

@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
  * broker keeps no state between requests. Owned by its cluster's loop.
  */
 final class RestoreStep {
+    private static final String FOREIGN_CURSOR = "the cursor is not one of a response; start again without it";
     private static final long STEP_MS = 3_000;
     private static final long LEADER_POLL_MS = 100;
     private static final int GROUPS_AT_ONCE = 32;
@@ -64,10 +65,11 @@ final class RestoreStep {
         try {
             cursor = RestoreCursor.parseFrom(request.getCursor());
         } catch (InvalidProtocolBufferException malformed) {
-            throw new LograftException(
-                    ErrorCode.INVALID_REQUEST,
-                    "the cursor is not one of a response; start again without it",
-                    malformed);
+            throw new LograftException(ErrorCode.INVALID_REQUEST, FOREIGN_CURSOR, malformed);
+        }
+        if (cursor.getManifest().getExtentsList().stream()
+                .anyMatch(extent -> extent.getPosition() < 0 || extent.getLength() <= 0)) {
+            throw new LograftException(ErrorCode.INVALID_REQUEST, FOREIGN_CURSOR);
         }
         boolean first = request.getCursor().isEmpty();
         Bucket bucket =

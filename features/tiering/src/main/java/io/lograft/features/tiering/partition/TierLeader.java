@@ -56,6 +56,9 @@ final class TierLeader {
     /** Whether a later leader has claimed the manifest, so that this one's copy must never replace a lost one. */
     private boolean superseded;
 
+    /** What a rebuild has stored so far, so that one failed request does not make it start again. */
+    private @Nullable Manifest rebuilt;
+
     private boolean transactionsEnded;
     private boolean nothingToDelete;
     private boolean running;
@@ -233,6 +236,10 @@ final class TierLeader {
             if (found.isEmpty() && mode() == Tiering.Mode.DELETE) {
                 return objects.hasData().thenCompose(this::discardWithoutManifest);
             }
+            if (found.isEmpty()) {
+                // What an earlier leader has reported as uploaded is no longer safe to evict.
+                tiered.noteUploaded(0);
+            }
             superseded |= found.filter(stored -> stored.value().getLeaderEpoch() > leaderEpoch)
                     .isPresent();
             boolean mayRebuild = found.isEmpty()
@@ -270,11 +277,12 @@ final class TierLeader {
         unusable = true;
         // Replicas that have read the lost manifest accept only a higher revision, and no manifest is written once per
         // millisecond.
-        Manifest.Builder draft = Manifests.emptied(Manifest.getDefaultInstance(), log.logStartOffset(), wallMs())
+        Manifest.Builder draft = resumable()
+                .orElseGet(() -> Manifests.emptied(Manifest.getDefaultInstance(), log.logStartOffset(), wallMs())
+                        .setBegunAtMs(wallMs()))
                 .setRevision(wallMs())
                 .setLeaderEpoch(leaderEpoch)
-                .setCompacted(config.compact())
-                .setBegunAtMs(wallMs());
+                .setCompacted(config.compact());
         RemoteStorage storage = objects.bucket().storage();
         return LoopFutures.onLoopUnlessDone(loop, storage.leaderEpochs().current(log.id()))
                 .thenCompose(current -> {
@@ -282,13 +290,25 @@ final class TierLeader {
                         throw StoreFailures.notReady("the leadership has ended");
                     }
                     return LoopFutures.repeat(
-                            loop, () -> upload(draft).run(true).thenApply(reached -> !reached));
+                            loop,
+                            () -> upload(draft).run(true).thenApply(reached -> {
+                                rebuilt = draft.build();
+                                return !reached;
+                            }));
                 })
                 .thenCompose(uploaded -> objects.replace(draft, null))
                 .thenApply(stored -> {
                     storage.onRepaired();
                     return stored;
                 });
+    }
+
+    /** The part of a failed rebuild that is stored, if the log still continues it. */
+    private Optional<Manifest.Builder> resumable() {
+        return Optional.ofNullable(rebuilt)
+                .filter(part ->
+                        !part.getCompacted() && !config.compact() && part.getEndOffset() >= log.localLogStartOffset())
+                .map(Manifest::toBuilder);
     }
 
     /** An empty manifest makes orphans of the objects. */
@@ -304,6 +324,7 @@ final class TierLeader {
         if (closed) {
             throw StoreFailures.notReady("the leadership has ended");
         }
+        rebuilt = null;
         manifest = stored.value();
         version = stored.version();
         agrees = manifest.getExtentsCount() == 0 || Manifests.isPrefixOf(manifest, log);

@@ -23,6 +23,7 @@
     <module>raft-metadata</module>
     <module>data-plane</module>
     <module>client</module>
+    <module>testkit</module>
     <module>schema-client</module>
     <module>service</module>
     <module>broker</module>
@@ -395,6 +396,11 @@
       <dependency>
         <groupId>io.lograft</groupId>
         <artifactId>lograft-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

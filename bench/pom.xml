@@ -60,6 +60,10 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-testkit</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

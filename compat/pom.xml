@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
-      <artifactId>lograft-bench</artifactId>
+      <artifactId>lograft-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

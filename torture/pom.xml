@@ -55,7 +55,7 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
-      <!-- Sets up TLS, starts a real Apache Kafka, and has its client. -->
+      <!-- The release check writes its results file. -->
       <groupId>io.lograft</groupId>
       <artifactId>lograft-bench</artifactId>
       <version>${project.version}</version>
@@ -88,6 +88,10 @@
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-testkit</artifactId>
     </dependency>
   </dependencies>
 

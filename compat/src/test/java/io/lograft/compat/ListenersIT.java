@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.client.LograftClient;
 import io.lograft.server.EmbeddedNode;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -24,7 +22,7 @@ class ListenersIT {
 
     @Test
     void eachListenerAdvertisesItsOwnAddressToBothProtocols(@TempDir Path directory) throws Exception {
-        List<String> ports = freePorts(5);
+        List<String> ports = FreePorts.of(5).stream().map(String::valueOf).toList();
         String inside = "127.0.0.1:" + ports.get(0);
         String outside = "127.0.0.1:" + ports.get(1);
         String advertised = "localhost:" + ports.get(1);
@@ -70,17 +68,6 @@ class ListenersIT {
                     .get(0)
                     .address()
                     .toString();
-        }
-    }
-
-    private static List<String> freePorts(int count) throws IOException {
-        if (count == 0) {
-            return new ArrayList<>();
-        }
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            List<String> ports = freePorts(count - 1);
-            ports.add(Integer.toString(socket.getLocalPort()));
-            return ports;
         }
     }
 }

@@ -2,11 +2,12 @@ package io.lograft.compat;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The third-party programs that {@code compat/install} provides, and a way to run them. */
@@ -29,35 +30,18 @@ public final class Programs {
 
     /** The command that starts a short-lived JVM, up to its main class. */
     public static List<String> java(String classPath) {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath);
+        return List.of(ChildProcess.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath);
     }
 
     /** Runs a command with this standard input, expects exit status 0, and returns its standard output. */
-    public static String run(Path scratch, String input, List<String> command, String... arguments)
-            throws IOException, InterruptedException {
-        Path files = Files.createTempDirectory(scratch, "run");
+    public static String run(Path scratch, String input, List<String> command, String... arguments) {
         List<String> line =
                 Stream.concat(command.stream(), Stream.of(arguments)).toList();
-        Process process = new ProcessBuilder(line)
-                .directory(scratch.toFile())
-                .redirectInput(Files.writeString(files.resolve("in"), input).toFile())
-                .redirectOutput(files.resolve("out").toFile())
-                .redirectError(files.resolve("err").toFile())
-                .start();
         try {
-            boolean ended = process.waitFor(2, TimeUnit.MINUTES);
-            String output = Files.readString(files.resolve("out"));
-            assertTrue(
-                    ended && process.exitValue() == 0,
-                    line + (ended ? " failed\n" : " did not end\n") + Files.readString(files.resolve("err")) + output);
-            return output;
-        } finally {
-            process.destroyForcibly();
+            return Commands.run(new ProcessBuilder(line).directory(scratch.toFile()), input);
+        } catch (IOException failed) {
+            // A test that awaits an assertion then tries again.
+            throw new AssertionError(failed.getMessage(), failed);
         }
     }
 }

@@ -46,6 +46,7 @@ final class ProductClasses {
             imported = new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
                     .withImportOption(location -> !location.matches(GENERATED_FILE))
+                    .withImportOption(location -> !location.contains("/io/lograft/testkit/"))
                     .importPackages("io.lograft");
         }
         return imported;

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -62,7 +64,15 @@ final class DocumentsIT {
 
     @BeforeAll
     void prepare() throws IOException {
-        FreePorts.requireDefaults();
+        List<Integer> taken = IntStream.of(9092, 9102, 9112)
+                .flatMap(first -> IntStream.range(first, first + 4))
+                .filter(port -> !FreePorts.isFree(port))
+                .boxed()
+                .toList();
+        assertEquals(
+                List.of(),
+                taken,
+                "the commands in the documents need these ports; stop what listens there (./lograft down stops a local cluster) and run the tests again");
         shell = new Shell(directory);
         cluster = shell.home().resolve(".lograft").resolve("local");
         List<String> blocks = MarkdownPage.read(README).blocks("sh");

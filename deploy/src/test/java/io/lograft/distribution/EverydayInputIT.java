@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import io.lograft.testkit.FreePorts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import io.lograft.testkit.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -27,7 +27,7 @@ final class PrometheusProcess {
     private static final Pattern TIMES = Pattern.compile("(for: |\\[|_seconds\\)? > )(\\d+)([smh]?)");
     private static final Map<String, Integer> UNIT_SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600);
 
-    private final Process process;
+    private final ChildProcess process;
     private final int port;
     private final Path log;
     private final HttpClient http =
@@ -51,15 +51,14 @@ final class PrometheusProcess {
                 hurried,
                 RULES.matcher(written.replaceAll("_interval: \\w+", "_interval: 1s"))
                         .replaceFirst("rule_files:\n  - '" + rules + "'"));
-        this.process = new ProcessBuilder(
+        this.process = new ChildProcess(
+                List.of(
                         "prometheus",
                         "--config.file=" + hurried,
                         "--storage.tsdb.path=" + directory.resolve("data"),
                         "--web.listen-address=127.0.0.1:" + port,
-                        "--log.level=warn")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+                        "--log.level=warn"),
+                log);
     }
 
     private static String hurried(String rules) {
@@ -133,10 +132,7 @@ final class PrometheusProcess {
         }
     }
 
-    void stop() throws InterruptedException {
-        process.destroy();
-        if (!process.waitFor(10, TimeUnit.SECONDS)) {
-            process.destroyForcibly().waitFor();
-        }
+    void stop() {
+        process.close();
     }
 }

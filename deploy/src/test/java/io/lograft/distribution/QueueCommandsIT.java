@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import io.lograft.testkit.FreePorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;

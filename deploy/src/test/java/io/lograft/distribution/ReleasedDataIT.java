@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

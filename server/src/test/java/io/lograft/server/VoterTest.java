@@ -3,7 +3,7 @@ package io.lograft.server;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.base.real.FreePorts;
+import io.lograft.testkit.FreePorts;
 import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.LograftClient;

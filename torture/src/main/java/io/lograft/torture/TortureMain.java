@@ -2,8 +2,7 @@ package io.lograft.torture;
 
 import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
-import io.lograft.torture.cluster.FreePorts;
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.cluster.Release;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import io.lograft.torture.history.Checker;
@@ -229,7 +228,7 @@ public final class TortureMain implements Callable<Integer> {
                 command(distribution),
                 older(),
                 directory.toAbsolutePath(),
-                basePort > 0 ? basePort : FreePorts.base(),
+                basePort > 0 ? basePort : Settings.freeBasePort(),
                 new LoadShape(partitions, rate == null ? scenario.rate() : rate, recordBytes),
                 kills,
                 minutes,

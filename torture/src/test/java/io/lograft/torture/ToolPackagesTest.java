@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the modules that are not shipped, which the architecture tests in deploy cannot see. */
 final class ToolPackagesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"io.lograft.torture", "io.lograft.bench"})
+    @ValueSource(strings = {"io.lograft.torture", "io.lograft.bench", "io.lograft.testkit"})
     void packagesFormNoCycle(String module) {
         JavaClasses classes = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())

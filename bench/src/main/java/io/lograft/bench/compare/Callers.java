@@ -5,7 +5,7 @@ import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.lograft.base.Clock;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.Latencies;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.Payload;

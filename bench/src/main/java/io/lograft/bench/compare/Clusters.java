@@ -1,10 +1,10 @@
 package io.lograft.bench.compare;
 
-import io.lograft.base.Clock;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
-import io.lograft.bench.tls.ClientAccess;
-import io.lograft.bench.tls.ClusterKeys;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.testkit.tls.ClusterKeys;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ final class Clusters implements AutoCloseable {
     private final Path directory;
     private final Path distribution;
     private final Path kafkaLibraries;
-    private final Clock clock;
+
     private final @Nullable EqualTls tls;
     private final Map<String, String> adminLogin;
     private final Map<String, String> login;
@@ -29,13 +29,13 @@ final class Clusters implements AutoCloseable {
 
     private LograftCluster lograft;
     private LograftCluster baseline;
-    private KafkaCluster kafka;
+    private LocalCluster kafka;
 
-    Clusters(Path directory, Path distribution, Path kafkaLibraries, Clock clock, @Nullable EqualTls tls) {
+    Clusters(Path directory, Path distribution, Path kafkaLibraries, @Nullable EqualTls tls) {
         this.directory = directory;
         this.distribution = distribution;
         this.kafkaLibraries = kafkaLibraries;
-        this.clock = clock;
+
         this.tls = tls;
         this.adminLogin = tls == null ? Map.of() : tls.keys().certificateLogin(ClusterKeys.ADMIN);
         this.login = tls == null ? Map.of() : tls.load();
@@ -80,7 +80,7 @@ final class Clusters implements AutoCloseable {
     private LograftCluster startLograft(String name, Path home) throws IOException {
         ClusterKeys keys = tls == null ? null : tls.keys();
         LograftCluster cluster =
-                LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, directory.resolve(name), home, clock, keys);
+                LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, directory.resolve(name), home, keys, Map.of());
         open.add(cluster);
         if (tls != null) {
             tls.admitToLograft(cluster.admin(), cluster.firstNodePort());
@@ -88,14 +88,14 @@ final class Clusters implements AutoCloseable {
         return cluster;
     }
 
-    private KafkaCluster kafka() throws IOException {
+    private LocalCluster kafka() throws IOException {
         if (kafka == null) {
             kafka = startKafka("kafka", KafkaJava.AS_SHIPPED);
         }
         return kafka;
     }
 
-    private KafkaCluster startKafka(String name, List<String> jvmOptions) throws IOException {
+    private LocalCluster startKafka(String name, List<String> jvmOptions) throws IOException {
         KafkaJava java = new KafkaJava(kafkaLibraries, jvmOptions);
         Map<String, String> options = new HashMap<>(tls == null ? Map.of() : tls.kafkaOptions());
         // The next round waits for the files of a deleted topic, which Kafka would keep for a minute.
@@ -103,9 +103,8 @@ final class Clusters implements AutoCloseable {
         // As often as Lograft checks. At the default of five minutes, nothing would be deleted during a round.
         options.put("log.retention.check.interval.ms", "15000");
         options.put("log.initial.task.delay.ms", "1000");
-        KafkaCluster cluster = new KafkaCluster(directory.resolve(name), NODES, java, options);
+        LocalCluster cluster = KafkaCluster.start(directory.resolve(name), NODES, java, options, adminLogin);
         open.add(cluster);
-        cluster.start(adminLogin);
         if (tls != null) {
             tls.admitToKafka(new ClientAccess(cluster.bootstrapServers(), adminLogin));
         }

@@ -93,7 +93,7 @@ public final class CompareMain {
             if (tls != null) {
                 System.out.println(tls + ", client certificates, ACLs");
             }
-            try (Clusters clusters = new Clusters(directory.path(), path("distribution"), path("kafka"), clock, tls)) {
+            try (Clusters clusters = new Clusters(directory.path(), path("distribution"), path("kafka"), tls)) {
 
                 List<Contestant> contestants = new ArrayList<>();
                 for (Competitor competitor : options.competitors()) {

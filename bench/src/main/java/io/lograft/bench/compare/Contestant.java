@@ -1,6 +1,6 @@
 package io.lograft.bench.compare;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import java.io.Closeable;

@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.testkit.Commands;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;

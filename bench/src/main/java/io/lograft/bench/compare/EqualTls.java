@@ -1,9 +1,9 @@
 package io.lograft.bench.compare;
 
 import io.lograft.base.Address;
-import io.lograft.bench.tls.ClientAccess;
-import io.lograft.bench.tls.ClusterKeys;
-import io.lograft.bench.tls.Grant;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.testkit.tls.ClusterKeys;
+import io.lograft.testkit.tls.Grant;
 import io.lograft.client.LograftClient;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.security.tls.Tls;

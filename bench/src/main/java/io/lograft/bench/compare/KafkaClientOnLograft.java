@@ -1,6 +1,6 @@
 package io.lograft.bench.compare;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.lograft.bench.compare;
 
-import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaFlushes;
-import io.lograft.bench.kafka.KafkaNode;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.tls.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class KafkaContestant extends KafkaClientContestant {
     private static final int PARTITIONS_AT_ONCE = 2_500;
 
     private final String name;
-    private final KafkaCluster cluster;
+    private final LocalCluster cluster;
     private final Map<String, String> topicConfigs;
     private final Admin admin;
     private final List<KafkaFlushes> flushes = new ArrayList<>();
@@ -33,7 +33,7 @@ final class KafkaContestant extends KafkaClientContestant {
     /** @param topicConfigs beside {@code min.insync.replicas} */
     KafkaContestant(
             String name,
-            KafkaCluster cluster,
+            LocalCluster cluster,
             Map<String, String> topicConfigs,
             Map<String, String> adminLogin,
             Map<String, String> login)
@@ -46,7 +46,7 @@ final class KafkaContestant extends KafkaClientContestant {
         // Not a minute later, in somebody else's round: a disk that gives space back answers nobody for a while.
         this.topicConfigs.put("file.delete.delay.ms", "0");
         this.admin = Admin.create(new ClientAccess(cluster.bootstrapServers(), adminLogin).kafka(Map.of()));
-        for (KafkaNode node : cluster.nodes()) {
+        for (NodeProcess node : cluster.nodes()) {
             flushes.add(KafkaFlushes.of(node));
         }
     }
@@ -58,7 +58,7 @@ final class KafkaContestant extends KafkaClientContestant {
 
     @Override
     public List<ProcessHandle> nodes() {
-        return cluster.nodes().stream().map(KafkaNode::handle).toList();
+        return cluster.nodes().stream().map(NodeProcess::handle).toList();
     }
 
     @Override

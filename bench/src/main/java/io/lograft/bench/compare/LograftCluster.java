@@ -1,62 +1,49 @@
 package io.lograft.bench.compare;
 
 import io.lograft.base.Address;
-import io.lograft.base.Clock;
-import io.lograft.bench.tls.ClientAccess;
-import io.lograft.bench.tls.ClusterKeys;
-import io.lograft.bench.tls.NodePages;
-import io.lograft.cli.local.LocalCluster;
-import io.lograft.cli.local.LocalNode;
-import io.lograft.cli.local.NodeProcess;
-import io.lograft.cli.local.NodeStarter;
 import io.lograft.client.Admin;
 import io.lograft.client.PartitionDescription;
+import io.lograft.testkit.Commands;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.LograftNodes;
+import io.lograft.testkit.cluster.NodeCommand;
+import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.testkit.tls.ClusterKeys;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Three Lograft nodes as {@code lograft up} starts them; ended by {@link #close}, or when this process ends. */
 public final class LograftCluster implements Closeable {
     private static final int NODES = 3;
-    private static final int FROM_PORT = 24_000;
-    private static final int TO_PORT = 31_000;
+
     private static final Pattern LIVE_BYTES = Pattern.compile("Total +\\d+ +(\\d+)");
-    private static final int STEP = 100;
-    private static final long READY_LIMIT_MS = 120_000;
-    private static final Duration END_LIMIT = Duration.ofSeconds(30);
+    private static final int METRICS_TIMEOUT_MS = 60_000;
     private static final Duration RESTORE_POLL = Duration.ofMillis(500);
     private static final int RESTORE_ATTEMPTS = 600;
 
-    private final Path directory;
     private final LocalCluster cluster;
-    private final Map<String, String> adminLogin;
-    private final NodePages pages;
-    private final NodeStarter starter;
-    private final Thread lastResort = new Thread(this::killAll, "end-of-lograft");
 
     /** @param directory an absent directory of the cluster's own; whoever named it deletes it */
-    public LograftCluster(Path directory, Path distribution, Clock clock) throws IOException {
-        this(directory, distribution, clock, null);
+    public LograftCluster(Path directory, Path distribution) throws IOException {
+        this(directory, distribution, null);
     }
 
     /** With keys, all ports use TLS and ACLs are enforced. */
-    public LograftCluster(Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
-            throws IOException {
-        this(directory, clock, keys, distribution.resolve("bin").resolve("lograft"), List.of());
+    public LograftCluster(Path directory, Path distribution, @Nullable ClusterKeys keys) throws IOException {
+        this(
+                directory,
+                NodeCommand.ofDistribution(distribution).through(List.of("env", "lograft_size=small")),
+                keys,
+                Map.of());
     }
 
     /** Nodes with the JVM options of {@code lograft server} and this heap option, instead of those of {@code lograft up}. */
@@ -64,43 +51,28 @@ public final class LograftCluster implements Closeable {
             String heapOption,
             Path directory,
             Path distribution,
-            Clock clock,
             @Nullable ClusterKeys keys,
-            String... options)
+            Map<String, String> options)
             throws IOException {
-        Path launcher = Files.writeString(
-                Path.of(directory + "-launcher"),
-                "#!/bin/sh\nunset lograft_size\nexport LOGRAFT_HEAP_OPTS=" + heapOption + "\nexec '"
-                        + distribution.toAbsolutePath().toString().replace("'", "'\\''") + "/bin/lograft' \"$@\"\n");
-        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-        return new LograftCluster(directory, clock, keys, launcher, List.of(options));
+        return new LograftCluster(
+                directory, NodeCommand.ofDistribution(distribution).withHeap(heapOption), keys, options);
     }
 
-    private LograftCluster(Path directory, Clock clock, @Nullable ClusterKeys keys, Path launcher, List<String> options)
+    private LograftCluster(Path directory, NodeCommand command, @Nullable ClusterKeys keys, Map<String, String> options)
             throws IOException {
-        this.directory = directory;
-        this.adminLogin = keys == null ? Map.of() : keys.certificateLogin(ClusterKeys.ADMIN);
-        this.pages = keys == null ? NodePages.PLAINTEXT : new NodePages(keys.tls(ClusterKeys.ADMIN));
-        int basePort = IntStream.iterate(FROM_PORT, port -> port < TO_PORT, port -> port + STEP)
-                .filter(port -> isFree(LocalCluster.planned(directory, NODES, port)))
-                .findFirst()
-                .orElseThrow(() -> new IOException("no free ports within " + FROM_PORT + ".." + TO_PORT));
-        cluster = LocalCluster.planned(directory, NODES, basePort);
-        cluster.record();
-        for (LocalNode node : cluster.nodes()) {
-            Files.write(node.configFile(), options, StandardOpenOption.APPEND);
-            if (keys != null) {
-                secure(node, keys);
-            }
+        cluster = LocalCluster.onFreePorts(
+                directory,
+                NODES,
+                new LograftNodes(command.inheritingOnly("LOGRAFT_HEAP_OPTS", "LOGRAFT_JVM_OPTS"), options));
+        if (keys != null) {
+            cluster.secure(keys);
         }
-        Runtime.getRuntime().addShutdownHook(lastResort);
-        starter = new NodeStarter(launcher, clock);
         startStopped();
     }
 
     /** Starts the nodes that do not run, and waits until all are ready. */
     public void startStopped() throws IOException {
-        starter.bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
+        cluster.bringUp();
     }
 
     /** Starts the stopped nodes, and waits until each partition has a full ISR and its preferred leader. */
@@ -128,84 +100,54 @@ public final class LograftCluster implements Closeable {
                 + RESTORE_POLL.multipliedBy(RESTORE_ATTEMPTS).toSeconds() + " s; try fewer partitions");
     }
 
-    private static void secure(LocalNode node, ClusterKeys keys) throws IOException {
-        String name = "node-" + node.id();
-        keys.issueNode(name, node.clientAddress().host());
-        // NodeStarter does not have these keys, and asks for readiness in plaintext.
-        List<String> lines = new ArrayList<>(List.of("plaintext.listeners=http"));
-        keys.nodeOptions(name).forEach((option, value) -> lines.add(option + "=" + value));
-        Files.write(node.configFile(), lines, StandardOpenOption.APPEND);
-    }
-
-    private static boolean isFree(LocalCluster planned) {
-        try {
-            NodeStarter.refuseTakenPorts(planned.nodes());
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
-    }
-
     Path directory() {
-        return directory;
+        return cluster.directory();
     }
 
     public String bootstrapServers() {
-        return cluster.bootstrapServer();
+        return cluster.bootstrapServers();
     }
 
     public ClientAccess admin() {
-        return new ClientAccess(bootstrapServers(), adminLogin);
+        return cluster.admin();
     }
 
     public Address firstHttpPort() {
-        return cluster.node(1).httpAddress();
+        return cluster.node(1).addresses().http();
     }
 
     Address firstNodePort() {
-        return cluster.node(1).nodeAddress();
+        return cluster.node(1).addresses().node();
+    }
+
+    public List<NodeProcess> nodes() {
+        return cluster.nodes();
     }
 
     public List<ProcessHandle> processes() {
-        return cluster.nodes().stream()
-                .map(NodeProcess::of)
-                .flatMap(Optional::stream)
-                .flatMap(process -> ProcessHandle.of(process.pid()).stream())
+        return nodes().stream()
+                .filter(NodeProcess::isAlive)
+                .map(NodeProcess::handle)
                 .toList();
     }
 
     /** The sum of a figure on the nodes' metrics pages. */
     public double figure(String name) throws IOException {
         double sum = 0;
-        for (LocalNode node : cluster.nodes()) {
-            sum += figure(node.httpAddress(), name);
+        for (NodeProcess node : nodes()) {
+            sum += node.figure(name, METRICS_TIMEOUT_MS);
         }
         return sum;
-    }
-
-    private double figure(Address http, String name) throws IOException {
-        try (InputStream body = pages.open(http, "/metrics").getInputStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith(name + " "))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(http + " has no figure " + name));
-        }
     }
 
     /** The heaps of all nodes after a full collection. */
     public long liveHeapBytes() throws IOException {
         long bytes = 0;
         for (ProcessHandle node : processes()) {
-            Process jcmd = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "jcmd")
-                                    .toString(),
-                            Long.toString(node.pid()),
-                            "GC.class_histogram")
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = Commands.run(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                    Long.toString(node.pid()),
+                    "GC.class_histogram"));
             Matcher total = LIVE_BYTES.matcher(output);
             if (!total.find()) {
                 throw new IOException("jcmd gave no histogram: " + output);
@@ -215,20 +157,12 @@ public final class LograftCluster implements Closeable {
         return bytes;
     }
 
-    private void killAll() {
-        cluster.nodes().forEach(node -> NodeProcess.of(node).ifPresent(NodeProcess::kill));
-    }
-
     @Override
     public void close() {
-        for (LocalNode node : cluster.nodes()) {
-            NodeProcess.of(node).ifPresent(process -> {
-                process.terminate();
-                if (!process.awaitEnd(END_LIMIT)) {
-                    process.kill();
-                }
-            });
+        try {
+            cluster.close();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
-        Runtime.getRuntime().removeShutdownHook(lastResort);
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.testkit.Commands;
 import io.lograft.base.Clock;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LocalNodes;

@@ -117,7 +117,6 @@ public final class ScaleMain {
                         directory.path(),
                         Path.of(System.getProperty("lograft.distribution")),
                         Path.of(System.getProperty("lograft.kafka")),
-                        clock,
                         null)) {
             Contestant contestant = clusters.contestant(competitor);
             double created = create(contestant);

@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.testkit.Commands;
 import io.lograft.base.Clock;
 import java.io.File;
 import java.io.IOException;

@@ -1,11 +1,12 @@
 package io.lograft.bench.connect;
 
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.bench.results.Recording;
+import io.lograft.testkit.Commands;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -57,10 +58,8 @@ public final class ConnectMain implements Callable<Integer> {
         Path distribution = Path.of(System.getProperty("lograft.distribution"));
         KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
         try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster lograft =
-                        new LograftCluster(work.path().resolve("lograft"), distribution, new SystemClock());
-                KafkaCluster kafka = new KafkaCluster(work.path().resolve("kafka"), 3, java, Map.of())) {
-            kafka.start();
+                LograftCluster lograft = new LograftCluster(work.path().resolve("lograft"), distribution);
+                LocalCluster kafka = KafkaCluster.start(work.path().resolve("kafka"), 3, java, Map.of())) {
             try (FilePipeline ours = new FilePipeline(
                             work.path().resolve("on-lograft"), distribution, lograft.bootstrapServers(), settings);
                     FilePipeline theirs = new FilePipeline(
@@ -88,7 +87,7 @@ public final class ConnectMain implements Callable<Integer> {
         for (int round = 0; round < rounds; round++) {
             for (int side : List.of(round % 2, 1 - round % 2)) {
                 // One system must not pay for the other's dirty pages.
-                new ProcessBuilder("sync").start().waitFor();
+                Commands.sync();
                 rates[side][round] = pipelines.get(side).copy(lines, copies) * recordsPerByte;
             }
             results.add("lograft: records/s", rates[0][round]);

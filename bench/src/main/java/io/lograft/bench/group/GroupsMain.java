@@ -4,9 +4,10 @@ import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.client.LograftClient;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -97,8 +98,7 @@ public final class GroupsMain {
     }
 
     private LograftCluster cluster() throws IOException {
-        return new LograftCluster(
-                directory.resolve("lograft"), Path.of(System.getProperty("lograft.distribution")), clock);
+        return new LograftCluster(directory.resolve("lograft"), Path.of(System.getProperty("lograft.distribution")));
     }
 
     private GroupContestant lograft() throws IOException {
@@ -107,8 +107,7 @@ public final class GroupsMain {
 
     private GroupContestant kafka() throws IOException {
         KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
-        KafkaCluster cluster = new KafkaCluster(directory.resolve("kafka"), NODES, java, Map.of());
-        cluster.start();
+        LocalCluster cluster = KafkaCluster.start(directory.resolve("kafka"), NODES, java, Map.of());
         return new KafkaGroups(cluster);
     }
 }

@@ -1,7 +1,7 @@
 package io.lograft.bench.group;
 
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaNode;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class KafkaGroups implements GroupContestant {
     private static final short REPLICAS = 3;
 
-    private final KafkaCluster cluster;
+    private final LocalCluster cluster;
 
-    KafkaGroups(KafkaCluster cluster) {
+    KafkaGroups(LocalCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -34,7 +34,7 @@ final class KafkaGroups implements GroupContestant {
 
     @Override
     public List<ProcessHandle> nodes() {
-        return cluster.nodes().stream().map(KafkaNode::handle).toList();
+        return cluster.nodes().stream().map(NodeProcess::handle).toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lograft.bench.kafka;
 
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -19,7 +20,7 @@ public final class KafkaFlushes implements AutoCloseable {
         this.connector = connector;
     }
 
-    public static KafkaFlushes of(KafkaNode node) throws IOException {
+    public static KafkaFlushes of(NodeProcess node) throws IOException {
         try {
             VirtualMachine machine =
                     VirtualMachine.attach(Long.toString(node.handle().pid()));

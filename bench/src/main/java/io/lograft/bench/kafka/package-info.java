@@ -1,5 +1,4 @@
 /**
- * A real Apache Kafka for side-by-side runs: its nodes as processes of their own, and its clients behind the interfaces of the
- * load loop. Knows nothing of Lograft but those.
+ * Apache Kafka's clients behind the interfaces of the load loop, and the flush counts of its nodes.
  */
 package io.lograft.bench.kafka;

@@ -1,13 +1,13 @@
 package io.lograft.bench.link;
 
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaNode;
 import io.lograft.client.LinkAdmin;
 import io.lograft.client.LograftClient;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CreateLinkRequest;
 import io.lograft.proto.v1.DeleteLinkRequest;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -34,14 +34,14 @@ final class LinkedClusters implements AutoCloseable {
     static final int RECORD_BYTES = 1_024;
     private static final long WAIT_NS = TimeUnit.MINUTES.toNanos(5);
 
-    final KafkaCluster kafka;
+    final LocalCluster kafka;
     final LograftCluster lograft;
     final Admin source;
     final Admin target;
     private final LograftClient client;
     private final byte[] value = new byte[RECORD_BYTES];
 
-    LinkedClusters(KafkaCluster kafka, LograftCluster lograft) {
+    LinkedClusters(LocalCluster kafka, LograftCluster lograft) {
         this.kafka = kafka;
         this.lograft = lograft;
         source = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
@@ -126,7 +126,8 @@ final class LinkedClusters implements AutoCloseable {
 
     /** Of both clusters' nodes, and of another process. */
     double cpuSeconds(ProcessHandle other) {
-        return Stream.of(kafka.nodes().stream().map(KafkaNode::handle), lograft.processes().stream(), Stream.of(other))
+        return Stream.of(
+                        kafka.nodes().stream().map(NodeProcess::handle), lograft.processes().stream(), Stream.of(other))
                 .flatMap(Function.identity())
                 .mapToDouble(process ->
                         process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3)

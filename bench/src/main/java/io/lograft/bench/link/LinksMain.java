@@ -1,13 +1,14 @@
 package io.lograft.bench.link;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.bench.results.Recording;
 import io.lograft.proto.v1.PromoteLinkRequest;
+import io.lograft.testkit.Commands;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,9 +78,8 @@ public final class LinksMain implements Callable<Integer> {
         try (WorkingDirectory work = WorkingDirectory.make(directory);
                 WorkingDirectory sourceWork = WorkingDirectory.make(sourceDirectory);
                 LograftCluster lograft = LograftCluster.withHeap(
-                        KafkaJava.HEAP_LIMIT, work.path().resolve("lograft"), distribution, new SystemClock(), null);
-                KafkaCluster kafka = new KafkaCluster(sourceWork.path().resolve("kafka"), 3, java, Map.of())) {
-            kafka.start();
+                        KafkaJava.HEAP_LIMIT, work.path().resolve("lograft"), distribution, null, Map.of());
+                LocalCluster kafka = KafkaCluster.start(sourceWork.path().resolve("kafka"), 3, java, Map.of())) {
             try (LinkedClusters clusters = new LinkedClusters(kafka, lograft)) {
                 try (MirrorMaker mirrorMaker =
                         new MirrorMaker(work.path().resolve("worker.log"), distribution, lograft.bootstrapServers())) {
@@ -98,7 +98,7 @@ public final class LinksMain implements Callable<Integer> {
         for (int round = 1; round <= warmUp + rounds; round++) {
             for (int side : List.of(round % 2, 1 - round % 2)) {
                 // One side must not pay for the other's dirty pages.
-                new ProcessBuilder("sync").start().waitFor();
+                Commands.sync();
                 Round result = side == 0
                         ? byLink(clusters, mirrorMaker)
                         : byMirrorMaker(clusters, mirrorMaker, "round" + round);

@@ -1,40 +1,37 @@
 package io.lograft.bench.link;
 
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.FreePorts;
+import io.lograft.testkit.cluster.NodeCommand;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Kafka's MirrorSourceConnector on a Connect worker with a 1 GB heap, at least once, with its defaults otherwise. */
 final class MirrorMaker implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private final String url;
-    private final Process process;
+    private final ChildProcess process;
 
     MirrorMaker(Path log, Path distribution, String target) throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.one();
         url = "http://127.0.0.1:" + port + "/connectors";
-        ProcessBuilder builder = new ProcessBuilder(
-                distribution.resolve("bin/lograft").toString(),
+        List<String> arguments = List.of(
                 "connect",
                 "worker",
                 "--bootstrap-server=" + target,
                 "--port=" + port,
                 "--set=exactly.once.source.support=disabled");
-        builder.environment().put("LOGRAFT_HEAP_OPTS", "-Xmx1g");
-        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        process = new ChildProcess(
+                NodeCommand.ofDistribution(distribution).withHeap("-Xmx1g").other(arguments), log);
     }
 
     ProcessHandle process() {
-        return process.toHandle();
+        return process.handle();
     }
 
     /** Copies the topic to {@code ALIAS.TOPIC}. False if the worker is not ready. */
@@ -66,6 +63,6 @@ final class MirrorMaker implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

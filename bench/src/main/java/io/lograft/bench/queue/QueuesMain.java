@@ -1,9 +1,7 @@
 package io.lograft.bench.queue;
 
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.bench.results.Recording;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigTarget;
@@ -11,6 +9,8 @@ import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
+import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,8 +96,8 @@ public final class QueuesMain implements Callable<Integer> {
                         kills ? KafkaJava.HEAP_LIMIT : "-Xmx256m",
                         work.path().resolve("lograft"),
                         Path.of(System.getProperty("lograft.distribution")),
-                        new SystemClock(),
-                        null);
+                        null,
+                        Map.of());
                 LograftClient client = cluster.admin().connect()) {
             fill(client);
             Workers workers =
@@ -164,11 +164,15 @@ public final class QueuesMain implements Callable<Integer> {
 
     private void freeze(LograftCluster cluster, Workers workers) throws Exception {
         try {
-            signal(cluster, "-STOP");
+            for (NodeProcess node : cluster.nodes()) {
+                node.stop();
+            }
             TimeUnit.SECONDS.sleep(freezeSeconds);
             workers.endPeriod();
         } finally {
-            signal(cluster, "-CONT");
+            for (NodeProcess node : cluster.nodes()) {
+                node.resume();
+            }
         }
         for (long seconds = ROUND_SECONDS; seconds <= RECOVERY_SECONDS_MAX; seconds += ROUND_SECONDS) {
             Workers.Period period = round(seconds + " s after the freeze", workers);
@@ -178,14 +182,6 @@ public final class QueuesMain implements Callable<Integer> {
         }
         throw new IllegalStateException(
                 "the workers had not recovered " + RECOVERY_SECONDS_MAX + " s after the freeze");
-    }
-
-    private static void signal(LograftCluster cluster, String signal) throws Exception {
-        List<String> command = new ArrayList<>(List.of("kill", signal));
-        cluster.processes().forEach(node -> command.add(Long.toString(node.pid())));
-        if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
-            throw new IllegalStateException(String.join(" ", command) + " failed");
-        }
     }
 
     private Workers.Period round(String name, Workers workers) throws InterruptedException {

@@ -1,6 +1,6 @@
 package io.lograft.bench.queue;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;

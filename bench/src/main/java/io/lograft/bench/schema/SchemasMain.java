@@ -1,6 +1,5 @@
 package io.lograft.bench.schema;
 
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
 import java.io.IOException;
@@ -24,7 +23,6 @@ public final class SchemasMain {
     }
 
     static LograftCluster cluster(WorkingDirectory work) throws IOException {
-        return new LograftCluster(
-                work.path().resolve("lograft"), Path.of(System.getProperty("lograft.distribution")), new SystemClock());
+        return new LograftCluster(work.path().resolve("lograft"), Path.of(System.getProperty("lograft.distribution")));
     }
 }

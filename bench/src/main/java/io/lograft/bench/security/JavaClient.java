@@ -2,7 +2,7 @@ package io.lograft.bench.security;
 
 import io.lograft.bench.kafka.KafkaLoadConsumer;
 import io.lograft.bench.kafka.KafkaLoadProducer;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import io.lograft.cli.load.LograftLoadConsumer;

@@ -1,6 +1,6 @@
 package io.lograft.bench.security;
 
-import io.lograft.bench.tls.Grant;
+import io.lograft.testkit.tls.Grant;
 import io.lograft.client.SecurityAdmin;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclPermission;

@@ -1,13 +1,12 @@
 package io.lograft.bench.security;
 
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.tls.ClientAccess;
-import io.lograft.bench.tls.ClusterKeys;
-import io.lograft.bench.tls.Grant;
 import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.testkit.tls.ClusterKeys;
+import io.lograft.testkit.tls.Grant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,10 +23,7 @@ final class SecureCluster implements AutoCloseable {
     SecureCluster(Path directory) throws IOException {
         this.keys = new ClusterKeys(directory.resolve("tls"));
         this.nodes = new LograftCluster(
-                directory.resolve("lograft"),
-                Path.of(System.getProperty("lograft.distribution")),
-                new SystemClock(),
-                keys);
+                directory.resolve("lograft"), Path.of(System.getProperty("lograft.distribution")), keys);
         // Does not wait for a connection: a failure here would leave the nodes running.
         this.client = nodes.admin().builder().build();
     }

@@ -4,17 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.sql.SqlClient;
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.FreePorts;
+import io.lograft.testkit.cluster.NodeCommand;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -27,7 +26,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** A SQL server with a 1 GB heap, and a topic of flights with three replicas. */
 final class FlightsServer implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final String AGGREGATION =
             "SELECT origin, COUNT(*) AS n, SUM(distance) AS miles FROM flights GROUP BY origin";
 
@@ -36,7 +35,7 @@ final class FlightsServer implements AutoCloseable {
     private final String servers;
     private final Admin admin;
     private final Path log;
-    private final Process process;
+    private final ChildProcess process;
     private long records;
     private int runs;
 
@@ -44,25 +43,20 @@ final class FlightsServer implements AutoCloseable {
         this.servers = servers;
         admin = Admin.create(Map.of("bootstrap.servers", servers));
         log = Files.createDirectories(directory).resolve("log");
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.one();
         client = new SqlClient("127.0.0.1:" + port);
-        ProcessBuilder builder = new ProcessBuilder(
-                distribution.resolve("bin/lograft").toString(),
+        List<String> arguments = List.of(
                 "sql",
                 "server",
                 "--bootstrap-server=" + servers,
                 "--port=" + port,
                 "--set=state.dir=" + directory.toAbsolutePath());
-        builder.environment().put("LOGRAFT_HEAP_OPTS", "-Xmx1g");
-        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        process = new ChildProcess(
+                NodeCommand.ofDistribution(distribution).withHeap("-Xmx1g").other(arguments), log);
     }
 
     void load(List<String> lines, int copies) throws Exception {
-        await(() -> Files.readString(log).contains("the SQL server listens on"));
+        process.await(POLL, () -> Files.readString(log).contains("the SQL server listens on"));
         client.rows("""
         CREATE STREAM declared (date STRING, delay BIGINT, distance BIGINT, origin STRING, destination STRING)
             WITH (kafka_topic='flights', partitions=6, replicas=3);
@@ -95,22 +89,26 @@ final class FlightsServer implements AutoCloseable {
         // Each record gives one update. Reading them would take CPU time from the job; their offsets are nearly free.
         Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
         IntStream.range(0, 6).forEach(partition -> ends.put(new TopicPartition(table, partition), OffsetSpec.latest()));
-        await(() ->
-                admin
-                                .listOffsets(ends, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
-                                .all()
-                                .get()
-                                .values()
-                                .stream()
-                                .mapToLong(end -> end.offset())
-                                .sum()
-                        >= records);
+        process.await(
+                POLL,
+                () ->
+                        admin
+                                        .listOffsets(ends, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                                        .all()
+                                        .get()
+                                        .values()
+                                        .stream()
+                                        .mapToLong(end -> end.offset())
+                                        .sum()
+                                >= records);
         double rate = records * 1e9 / (System.nanoTime() - startedNs);
-        await(() -> client.rows("SELECT SUM(n) AS n FROM " + table)
-                .get(0)
-                .get("n")
-                .toString()
-                .equals(Long.toString(records)));
+        process.await(
+                POLL,
+                () -> client.rows("SELECT SUM(n) AS n FROM " + table)
+                        .get(0)
+                        .get("n")
+                        .toString()
+                        .equals(Long.toString(records)));
         client.rows("TERMINATE ALL");
         return rate;
     }
@@ -124,24 +122,17 @@ final class FlightsServer implements AutoCloseable {
     }
 
     long residentMiB() throws IOException {
-        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
+        return Files.readAllLines(
+                        Path.of("/proc", Long.toString(process.handle().pid()), "status"))
+                .stream()
                 .filter(line -> line.startsWith("VmHWM:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
                 .sum();
     }
 
-    private void await(Callable<Boolean> condition) throws Exception {
-        long startedNs = System.nanoTime();
-        while (!condition.call()) {
-            if (process.waitFor(100, TimeUnit.MILLISECONDS) || System.nanoTime() - startedNs > LIMIT.toNanos()) {
-                throw new IOException("the server exited or stalled:\n" + Files.readString(log));
-            }
-        }
-    }
-
     @Override
     public void close() {
         admin.close();
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

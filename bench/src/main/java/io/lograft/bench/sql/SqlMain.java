@@ -1,14 +1,15 @@
 package io.lograft.bench.sql;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.bench.results.Recording;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.sql.SqlClient;
+import io.lograft.testkit.Commands;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,11 +61,9 @@ public final class SqlMain implements Callable<Integer> {
         KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
         List<String> lines = Files.readAllLines(Path.of("testdata/flights.jsonl"));
         try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster lograft =
-                        new LograftCluster(work.path().resolve("lograft"), distribution, new SystemClock());
-                KafkaCluster kafka = new KafkaCluster(
+                LograftCluster lograft = new LograftCluster(work.path().resolve("lograft"), distribution);
+                LocalCluster kafka = KafkaCluster.start(
                         work.path().resolve("kafka"), 3, java, Map.of("transaction.max.timeout.ms", "3600000"))) {
-            kafka.start();
             try (FlightsServer ours = new FlightsServer(
                             work.path().resolve("on-lograft"), distribution, lograft.bootstrapServers());
                     FlightsServer theirs = new FlightsServer(
@@ -86,7 +85,7 @@ public final class SqlMain implements Callable<Integer> {
                 int side = Math.floorMod(round + turn, SIDES.size());
                 FlightsServer server = side == 0 ? ours : theirs;
                 // One system must not pay for the other's dirty pages.
-                new ProcessBuilder("sync").start().waitFor();
+                Commands.sync();
                 double rate = server.aggregate();
                 print(
                         "%-7s %-10s %,9.0f records/s for %.0f s",

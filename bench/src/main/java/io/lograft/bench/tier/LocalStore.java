@@ -1,5 +1,8 @@
 package io.lograft.bench.tier;
 
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.Commands;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,8 +22,7 @@ import java.util.regex.Pattern;
 
 /** SeaweedFS on loopback, with one bucket that anybody may read. */
 final class LocalStore implements AutoCloseable {
-    private static final int PORT = 23_700;
-    private static final String ENDPOINT = "http://127.0.0.1:" + PORT;
+
     private static final String BUCKET = "bench";
     private static final Pattern DATA_KEY = Pattern.compile("<Key>([^<]*/data/[^<]*)</Key>");
 
@@ -30,7 +33,9 @@ final class LocalStore implements AutoCloseable {
             """;
 
     private final Path program;
-    private final Process process;
+    private final int firstPort = FreePorts.base(1);
+    private final String endpoint = "http://127.0.0.1:" + firstPort;
+    private final ChildProcess process;
 
     LocalStore(Path program, Path directory) throws IOException {
         this.program = program;
@@ -46,55 +51,56 @@ final class LocalStore implements AutoCloseable {
                 "-master.telemetry=false",
                 "-master.volumeSizeLimitMB=1024",
                 "-volume.max=64"));
-        int port = PORT;
+        int port = firstPort;
         for (String service : List.of("s3", "master", "volume", "filer")) {
             command.add("-" + service + ".port=" + port++);
             command.add("-" + service + ".port.grpc=" + port++);
         }
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
-        process = builder.start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        process = new ChildProcess(builder, directory.resolve("log"));
     }
 
     /** False while the store is starting. */
-    boolean createBucket() throws IOException, InterruptedException {
+    boolean createBucket() throws IOException {
         if (!process.isAlive()) {
-            throw new IOException(program + " has ended with status " + process.exitValue());
+            throw new IOException(program + " has ended with status " + process.exitCode());
         }
         try {
             open("").getResponseCode();
         } catch (IOException starting) {
             return false;
         }
-        Process shell = new ProcessBuilder(
-                        program.toString(), "shell", "-master=127.0.0.1:" + (PORT + 2) + "." + (PORT + 3))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try (OutputStream input = shell.getOutputStream()) {
-            input.write(("s3.bucket.create -name " + BUCKET + "\n").getBytes(StandardCharsets.UTF_8));
+        try {
+            Commands.run(
+                    new ProcessBuilder(
+                            program.toString(),
+                            "shell",
+                            "-master=127.0.0.1:" + (firstPort + 2) + "." + (firstPort + 3)),
+                    "s3.bucket.create -name " + BUCKET + "\n");
+            return true;
+        } catch (IOException starting) {
+            return false;
         }
-        return shell.waitFor() == 0;
     }
 
     ProcessHandle process() {
-        return process.toHandle();
+        return process.handle();
     }
 
-    String[] nodeOptions() {
-        return new String[] {
-            "remote.storage.url=s3://" + BUCKET + "/cluster",
-            "remote.storage.endpoint=" + ENDPOINT,
-            "remote.storage.region=us-east-1"
-        };
+    Map<String, String> nodeOptions() {
+        return Map.of(
+                "remote.storage.url",
+                "s3://" + BUCKET + "/cluster",
+                "remote.storage.endpoint",
+                endpoint,
+                "remote.storage.region",
+                "us-east-1");
     }
 
-    private static HttpURLConnection open(String path) throws IOException {
+    private HttpURLConnection open(String path) throws IOException {
         return (HttpURLConnection)
-                URI.create(ENDPOINT + "/" + BUCKET + path).toURL().openConnection();
+                URI.create(endpoint + "/" + BUCKET + path).toURL().openConnection();
     }
 
     /** Downloads up to 1,000 data objects of a topic, and returns their bytes. */
@@ -126,6 +132,6 @@ final class LocalStore implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.lograft.bench.tier;
 
 import io.lograft.bench.results.Recording;
+import io.lograft.testkit.Commands;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +42,7 @@ record Rounds(Recording results, int warmUp, int measured, Map<String, List<Proc
     }
 
     private String measure(Side side, DoubleConsumer onRate) throws Exception {
-        new ProcessBuilder("sync").start().waitFor();
+        Commands.sync();
         Map<String, Double> before = cpuSeconds();
         long startedNs = System.nanoTime();
         double mib = side.work().call();

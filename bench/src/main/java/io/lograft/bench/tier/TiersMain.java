@@ -1,11 +1,10 @@
 package io.lograft.bench.tier;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.bench.results.Recording;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,12 +96,11 @@ public final class TiersMain implements Callable<Integer> {
         return 0;
     }
 
-    private static LograftCluster start(Path work, String... options) throws Exception {
+    private static LograftCluster start(Path work, Map<String, String> options) throws Exception {
         LograftCluster cluster = LograftCluster.withHeap(
                 KafkaJava.HEAP_LIMIT,
                 work.resolve("lograft"),
                 Path.of(System.getProperty("lograft.distribution")),
-                new SystemClock(),
                 null,
                 options);
         BenchTopic.await("the brokers' check of the store", () -> cluster.figure("lograft_remote_problems") == 0);
@@ -111,14 +109,19 @@ public final class TiersMain implements Callable<Integer> {
 
     private void measureHeap(Path work, Path store) throws Exception {
         try (LograftCluster cluster = start(
-                        work, "remote.storage.url=file://" + store.toAbsolutePath(), "remote.upload.interval.ms=1000");
+                        work,
+                        Map.of(
+                                "remote.storage.url",
+                                "file://" + store.toAbsolutePath(),
+                                "remote.upload.interval.ms",
+                                "1000"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             new HeapGrowth(cluster, admin, store).run(segmentCounts, results);
         }
     }
 
     private void produceToDirectory(Path work, Path store) throws Exception {
-        try (LograftCluster cluster = start(work, "remote.storage.url=file://" + store.toAbsolutePath());
+        try (LograftCluster cluster = start(work, Map.of("remote.storage.url", "file://" + store.toAbsolutePath()));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             produce(
                     new Rounds(

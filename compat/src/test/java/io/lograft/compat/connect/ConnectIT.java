@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import io.lograft.base.Address;
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.NodePage;
@@ -22,6 +20,8 @@ import io.lograft.compat.service.Workspace;
 import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.connect.ConnectorStatus;
 import io.lograft.service.sql.SqlClient;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ final class ConnectIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        cluster = workspace.planCluster(14_000);
+        cluster = workspace.planCluster();
         first = new LocalService(cluster, Service.CONNECT);
         Path config = Files.createDirectories(first.logFile().getParent()).resolve("connect.properties");
         Files.writeString(config, """
@@ -251,8 +251,7 @@ final class ConnectIT {
                 "1",
                 "transaction.state.log.min.isr",
                 "1");
-        try (KafkaCluster kafka = new KafkaCluster(data, 1, java, options)) {
-            kafka.start();
+        try (var kafka = KafkaCluster.start(data, 1, java, options)) {
             try (var scenario = new MigrationScenario(workspace, kafka.bootstrapServers(), cluster.bootstrapServer())) {
                 scenario.run();
             }

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.compat.Programs;
 import io.lograft.junit.LograftCluster;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,9 +54,8 @@ class DeadLettersIT {
                 "1",
                 "offsets.topic.num.partitions",
                 "1");
-        try (KafkaCluster kafka = new KafkaCluster(directory, 1, java, options);
+        try (LocalCluster kafka = KafkaCluster.start(directory, 1, java, options);
                 LograftCluster lograft = LograftCluster.start(1, Map.of())) {
-            kafka.start();
             for (boolean copies : List.of(false, true)) {
                 String added = copies ? "" : "__dlq.errors.timestamp=" + TIMESTAMP_MS + ", ";
                 // Headers are sorted by name.

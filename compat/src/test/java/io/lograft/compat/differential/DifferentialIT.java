@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.compat.Programs;
 import io.lograft.junit.LograftCluster;
 import io.lograft.kafka.wire.KafkaApi;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ class DifferentialIT {
         if (kafkaServers == null) {
             KafkaJava java = new KafkaJava(
                     Programs.kafkaLibraries(), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-            KafkaCluster kafka = opened(new KafkaCluster(
+            LocalCluster kafka = opened(KafkaCluster.start(
                     directory,
                     1,
                     java,
@@ -74,7 +75,6 @@ class DifferentialIT {
                             "1",
                             "share.coordinator.state.topic.num.partitions",
                             "1")));
-            kafka.start();
             kafkaServers = kafka.bootstrapServers();
         }
         LograftCluster cluster = opened(LograftCluster.start(1, Map.of("num.partitions", "4")));

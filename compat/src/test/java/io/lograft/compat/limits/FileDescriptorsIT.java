@@ -32,8 +32,8 @@ class FileDescriptorsIT {
     @Test
     void aNodeAtItsLimitRefusesNewClientsAndServesTheOthers(@TempDir Path directory) throws Exception {
         List<Socket> sockets = new ArrayList<>();
-        try (var node = new ServerProcesses(directory, 17_400, 1, "", Map.of(), "ulimit -n " + LIMIT + "; ")) {
-            node.awaitReady();
+        try (var node = ServerProcesses.prepare(directory, 1, "ulimit -n " + LIMIT + "; ", Map.of())) {
+            node.bringUp();
             try (var producer = new KafkaProducer<>(
                     Map.of("bootstrap.servers", node.bootstrapServers()),
                     new StringSerializer(),
@@ -41,7 +41,9 @@ class FileDescriptorsIT {
                 producer.send(new ProducerRecord<>("before", "value")).get();
                 int served = 0;
                 for (int i = 0; i < LIMIT; i++) {
-                    sockets.add(new Socket(InetAddress.getLoopbackAddress(), node.clientPort()));
+                    sockets.add(new Socket(
+                            InetAddress.getLoopbackAddress(),
+                            node.node(1).addresses().client().port()));
                     served += isServed(sockets.get(i)) ? 1 : 0;
                 }
 
@@ -52,7 +54,7 @@ class FileDescriptorsIT {
                                 .get()
                                 .offset());
             }
-            URI metrics = URI.create("http://" + node.httpAddress() + "/metrics");
+            URI metrics = URI.create("http://" + node.node(1).addresses().http() + "/metrics");
             Workspace.eventually().until(() -> {
                 try (InputStream page = metrics.toURL().openStream()) {
                     return new String(page.readAllBytes(), StandardCharsets.UTF_8)

@@ -21,6 +21,7 @@ import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
+import io.lograft.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -57,21 +58,22 @@ class LargeRecordsIT {
     @TempDir
     private static Path directory;
 
-    private static ServerProcesses nodes;
+    private static LocalCluster nodes;
     private static LograftClient client;
 
     @BeforeAll
     static void start() throws IOException {
-        nodes = new ServerProcesses(directory, 18_600, 3, "-Xmx1g", Map.of("session.timeout.ms", "5000"));
-        nodes.awaitReady();
+        nodes = ServerProcesses.prepare(
+                directory, 3, "export LOGRAFT_HEAP_OPTS=-Xmx1g; ", Map.of("session.timeout.ms", "5000"));
+        nodes.bringUp();
         client = LograftClient.connect(nodes.bootstrapServers());
     }
 
     @AfterAll
-    static void stop() {
-        try (ServerProcesses closed = nodes) {
+    static void stop() throws IOException {
+        try (LocalCluster closed = nodes) {
             client.close();
-            closed.assertAlive();
+            ServerProcesses.assertAlive(closed);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -144,16 +146,18 @@ class LargeRecordsIT {
         assertEquals(1, readInConsole("compacted", value.length));
         sendWithKafka("compacted", "lz4", "photo", value);
 
-        Workspace.eventually().failFast(nodes::assertAlive).untilAsserted(() -> {
-            sendWithKafka("compacted", "none", "rolls the segment", new byte[1]);
-            assertEquals(
-                    1,
-                    read(
-                                    "compacted",
-                                    record -> assertTrue(
-                                            record.value().length == 1 || Arrays.equals(value, record.value())))
-                            .get(0));
-        });
+        Workspace.eventually()
+                .failFast(() -> ServerProcesses.assertAlive(nodes))
+                .untilAsserted(() -> {
+                    sendWithKafka("compacted", "none", "rolls the segment", new byte[1]);
+                    assertEquals(
+                            1,
+                            read(
+                                            "compacted",
+                                            record -> assertTrue(
+                                                    record.value().length == 1 || Arrays.equals(value, record.value())))
+                                    .get(0));
+                });
     }
 
     private static void create(String topic, Map<String, String> settings) {
@@ -182,7 +186,8 @@ class LargeRecordsIT {
 
     /** Counts the records of at least this size. The console reads with MessagingService's Subscribe. */
     private static long readInConsole(String topic, int bytes) throws Exception {
-        URI search = URI.create("http://" + nodes.httpAddress() + "/api/v1/records?from=earliest&topic=" + topic);
+        URI search = URI.create(
+                "http://" + nodes.node(1).addresses().http() + "/api/v1/records?from=earliest&topic=" + topic);
         String lines = HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(search).build(), HttpResponse.BodyHandlers.ofString())
                 .body();

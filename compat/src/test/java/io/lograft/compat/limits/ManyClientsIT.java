@@ -2,8 +2,9 @@ package io.lograft.compat.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.bench.tls.ClusterKeys;
 import io.lograft.compat.service.Workspace;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.tls.ClusterKeys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,8 +56,8 @@ class ManyClientsIT {
 
     @Test
     void inPlaintext() throws Exception {
-        try (ServerProcesses node = new ServerProcesses(directory, 18_000, 1, "", Map.of())) {
-            node.awaitReady();
+        try (LocalCluster node = ServerProcesses.prepare(directory, 1, "", Map.of())) {
+            node.bringUp();
             run(node, Map.of("bootstrap.servers", node.bootstrapServers()));
         }
     }
@@ -64,9 +65,10 @@ class ManyClientsIT {
     @Test
     void withTlsAndScram() throws Exception {
         ClusterKeys keys = new ClusterKeys(directory.resolve("tls"));
-        keys.issueNode("node", "127.0.0.1");
-        try (ServerProcesses node = new ServerProcesses(directory, 18_000, 1, "", keys.nodeOptions("node"))) {
-            node.awaitReady();
+
+        try (LocalCluster node = ServerProcesses.prepare(directory, 1, "", Map.of())) {
+            node.secure(keys);
+            node.bringUp();
             try (Admin admin = Admin.create(with(keys.certificateLogin(ClusterKeys.ADMIN), node))) {
                 var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096);
                 admin.alterUserScramCredentials(
@@ -79,13 +81,13 @@ class ManyClientsIT {
         }
     }
 
-    private static Map<String, Object> with(Map<String, String> login, ServerProcesses node) {
+    private static Map<String, Object> with(Map<String, String> login, LocalCluster node) {
         Map<String, Object> properties = new HashMap<>(login);
         properties.put("bootstrap.servers", node.bootstrapServers());
         return properties;
     }
 
-    private void run(ServerProcesses node, Map<String, Object> properties) throws Exception {
+    private void run(LocalCluster node, Map<String, Object> properties) throws Exception {
         try (Admin admin = Admin.create(properties)) {
             admin.createTopics(IntStream.range(0, TOPICS)
                             .mapToObj(i -> new NewTopic("t" + i, GROUP_SIZE, (short) 1))
@@ -120,11 +122,11 @@ class ManyClientsIT {
     }
 
     /** Each record has its own consumer, so this also waits for every producer. */
-    private void awaitProgress(ServerProcesses node, String value, int consumers) {
+    private void awaitProgress(LocalCluster node, String value, int consumers) {
         Workspace.eventually()
                 .atMost(LIMIT)
                 .failFast(() -> {
-                    node.assertAlive();
+                    ServerProcesses.assertAlive(node);
                     assertEquals(List.of(), List.copyOf(failures));
                 })
                 .untilAsserted(() -> assertEquals(consumers, Collections.frequency(lastRead.values(), value)));

@@ -4,12 +4,12 @@ import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lograft.bench.kafka.KafkaCluster;
-import io.lograft.bench.kafka.KafkaJava;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.compat.Programs;
 import io.lograft.compat.service.Workspace;
+import io.lograft.testkit.kafka.KafkaCluster;
+import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,7 @@ final class ClusterLinksIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        cluster = workspace.planCluster(11_000);
+        cluster = workspace.planCluster();
         workspace.run("./lograft up");
     }
 
@@ -84,8 +84,7 @@ final class ClusterLinksIT {
                 "4000",
                 "broker.heartbeat.interval.ms",
                 "500");
-        try (KafkaCluster kafka = new KafkaCluster(data, 3, java, options)) {
-            kafka.start();
+        try (var kafka = KafkaCluster.start(data, 3, java, options)) {
             String source = kafka.bootstrapServers();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", source))) {
                 admin.createTopics(SourceLoad.TOPICS.stream()
@@ -111,7 +110,7 @@ final class ClusterLinksIT {
         }
     }
 
-    private void copyUnderFaults(KafkaCluster kafka, Admin admin) throws Exception {
+    private void copyUnderFaults(io.lograft.testkit.cluster.LocalCluster kafka, Admin admin) throws Exception {
         String source = kafka.bootstrapServers();
         try (SourceLoad load = new SourceLoad(source)) {
             load.awaitRounds(20);
@@ -239,7 +238,7 @@ final class ClusterLinksIT {
     @Test
     void aLostClusterIsReplacedAndLaterTakesOverAgain(@TempDir Path directory) throws Exception {
         try (Workspace east = new Workspace(directory)) {
-            LocalCluster primary = east.planCluster(11_600);
+            LocalCluster primary = east.planCluster();
             try {
                 east.run("./lograft up; ./lograft topic create orders --partitions " + TopicContents.PARTITIONS);
                 workspace.run("./lograft link create east --topics orders --from " + primary.bootstrapServer());

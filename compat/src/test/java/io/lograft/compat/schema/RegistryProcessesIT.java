@@ -60,7 +60,7 @@ final class RegistryProcessesIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        cluster = workspace.planCluster(15_800);
+        cluster = workspace.planCluster();
         workspace.run("./lograft up");
         nodes = cluster.nodes().stream()
                 .map(node -> new Rest(node.httpAddress().toString()))

@@ -12,6 +12,7 @@ import io.lograft.client.LograftClient;
 import io.lograft.compat.service.Workspace;
 import io.lograft.junit.LograftCluster;
 import io.lograft.security.ClientSecurity;
+import io.lograft.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,7 +141,7 @@ final class KerberosIT {
     }
 
     private void startKdc(Workspace workspace) throws Exception {
-        int port = Workspace.freeBasePort(12_200);
+        int port = FreePorts.base(3);
         Path config = Files.writeString(workspace.file("krb5.conf"), """
 [libdefaults]
 default_realm = TEST

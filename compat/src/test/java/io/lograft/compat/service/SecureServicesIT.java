@@ -26,6 +26,7 @@ import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.sql.SqlClient;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -75,7 +76,7 @@ final class SecureServicesIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        int base = Workspace.freeBasePort(15_200);
+        int base = FreePorts.base(3);
         workspace.run("./lograft up --secure --nodes 1 --base-port " + base);
         cluster = LocalCluster.load(workspace.file(".lograft/local")).orElseThrow();
         workspace.start("exec ./lograft connect worker --port " + (base + 14));

@@ -9,9 +9,8 @@ import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.compat.Programs;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -33,7 +31,6 @@ import org.commonmark.parser.Parser;
 /** A home and working directory in which the documents' commands run against the built distribution. */
 public final class Workspace implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(4);
-    private static final int PORTS = 30;
 
     private final Path directory;
     private final Map<String, String> environment = new HashMap<>();
@@ -83,9 +80,9 @@ public final class Workspace implements AutoCloseable {
                 .toList();
     }
 
-    /** Records a local cluster of three nodes, without starting it. Tests that may run at once need different ports. */
-    public LocalCluster planCluster(int firstPort) throws IOException {
-        LocalCluster cluster = LocalCluster.planned(file(".lograft/local"), 3, freeBasePort(firstPort));
+    /** Records a local cluster of three nodes, without starting it.  */
+    public LocalCluster planCluster() throws IOException {
+        LocalCluster cluster = LocalCluster.planned(file(".lograft/local"), 3, FreePorts.base(3));
         cluster.record();
         for (var node : cluster.nodes()) {
             Files.writeString(
@@ -94,13 +91,6 @@ public final class Workspace implements AutoCloseable {
                     StandardOpenOption.APPEND);
         }
         return cluster;
-    }
-
-    public static int freeBasePort(int firstPort) {
-        return IntStream.iterate(firstPort, port -> port < firstPort + 20 * PORTS, port -> port + PORTS)
-                .filter(port -> IntStream.range(port, port + PORTS).allMatch(Workspace::isFree))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Kills the cluster's nodes and services. */
@@ -112,14 +102,6 @@ public final class Workspace implements AutoCloseable {
                     process.kill();
                     process.awaitEnd(Duration.ofMinutes(1));
                 });
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     public static ConditionFactory eventually() {

@@ -36,7 +36,7 @@ final class FlinkClusterIT {
     @Test
     void theSameStatementsRunAlsoWhenATaskManagerOrTheServerIsKilled(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory, @TempDir Path postgres) throws Exception {
-        try (SqlCluster started = new SqlCluster(directory, 24_700)) {
+        try (SqlCluster started = new SqlCluster(directory)) {
             cluster = started;
             startFlink();
             cluster.configure(

@@ -21,7 +21,7 @@ final class PrivateServerIT {
     @Test
     void itServesOnlyItsOwnerUntilItIsOpened(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        try (SqlCluster cluster = new SqlCluster(directory, 19_800)) {
+        try (SqlCluster cluster = new SqlCluster(directory)) {
             cluster.workspace.run("./lograft up; ./lograft sql -e 'SHOW QUERIES'");
             String url = cluster.server.url();
             for (String strangers : List.of(url, url.replace("://", "://owner:guess@"))) {

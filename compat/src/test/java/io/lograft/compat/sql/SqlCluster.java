@@ -31,9 +31,9 @@ final class SqlCluster implements AutoCloseable {
     final LocalService server;
 
     /** Starts nothing. */
-    SqlCluster(Path directory, int firstPort) throws IOException {
+    SqlCluster(Path directory) throws IOException {
         workspace = new Workspace(directory);
-        local = workspace.planCluster(firstPort);
+        local = workspace.planCluster();
         server = new LocalService(local, Service.SQL);
         Files.copy(
                 Path.of(System.getProperty("lograft.distribution"), "sample", "earthquakes.jsonl"),

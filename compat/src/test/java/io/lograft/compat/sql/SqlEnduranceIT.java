@@ -23,7 +23,7 @@ final class SqlEnduranceIT {
 
     @BeforeEach
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        cluster = new SqlCluster(directory, 25_400);
+        cluster = new SqlCluster(directory);
         cluster.workspace.run("./lograft up --with sql");
     }
 

@@ -37,7 +37,7 @@ final class SqlIT {
 
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory, @TempDir Path postgres) throws Exception {
-        cluster = new SqlCluster(directory, 14_600);
+        cluster = new SqlCluster(directory);
         cluster.configure("transient.queries.max=3\nfunctions.dir=" + QueryScenarios.writeFunctions(directory) + "\n");
         cluster.configureNodes("transactional.id.expiration.ms=20000\n");
         cluster.workspace.run(Workspace.blocks(TUTORIAL).get(0));

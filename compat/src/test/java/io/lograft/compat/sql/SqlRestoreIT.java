@@ -64,7 +64,7 @@ final class SqlRestoreIT {
     }
 
     private SqlCluster plan(String name) throws Exception {
-        SqlCluster cluster = new SqlCluster(Files.createDirectory(directory.resolve(name)), 16_400);
+        SqlCluster cluster = new SqlCluster(Files.createDirectory(directory.resolve(name)));
         cluster.configure("checkpoint.dir=" + directory.resolve("checkpoints") + "\n");
         cluster.configureNodes("remote.upload.interval.ms=2000\nremote.storage.url="
                 + Files.createDirectory(directory.resolve(name + "-store")).toUri() + "\n");

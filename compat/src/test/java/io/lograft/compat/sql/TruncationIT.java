@@ -27,7 +27,7 @@ final class TruncationIT {
     @Test
     void queriesAndCommandsResumeWhereTheLogWasTruncated(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        try (SqlCluster cluster = new SqlCluster(directory, 25_400)) {
+        try (SqlCluster cluster = new SqlCluster(directory)) {
             Workspace shell = cluster.workspace;
             shell.run("./lograft up --with sql");
             try (Admin admin = cluster.admin()) {
@@ -80,7 +80,7 @@ final class TruncationIT {
     @Test
     void aResumedQueryReadsOnWhileOnePartitionCannotBeChecked(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        try (SqlCluster cluster = new SqlCluster(directory, 25_400)) {
+        try (SqlCluster cluster = new SqlCluster(directory)) {
             Workspace shell = cluster.workspace;
             shell.run("./lograft up --with sql");
             try (Admin admin = cluster.admin()) {

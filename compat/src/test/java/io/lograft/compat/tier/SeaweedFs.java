@@ -2,6 +2,7 @@ package io.lograft.compat.tier;
 
 import io.lograft.compat.Programs;
 import io.lograft.compat.service.Workspace;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.util.Map;
 
@@ -10,7 +11,7 @@ final class SeaweedFs {
     static final String BUCKET = "s3://backups";
 
     private final Workspace workspace;
-    private final int port = Workspace.freeBasePort(13_400);
+    private final int port = FreePorts.base(3);
     private final Workspace.Running server;
 
     SeaweedFs(Workspace workspace) throws IOException, InterruptedException {

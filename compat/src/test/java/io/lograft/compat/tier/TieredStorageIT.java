@@ -64,7 +64,7 @@ final class TieredStorageIT {
     }
 
     private void startCluster(String prefix) throws Exception {
-        cluster = workspace.planCluster(12_800);
+        cluster = workspace.planCluster();
         for (var node : cluster.nodes()) {
             Files.writeString(
                     node.configFile(),

@@ -19,11 +19,12 @@ import io.lograft.client.TransactionDescription;
 import io.lograft.client.TransactionState;
 import io.lograft.compat.Programs;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.testkit.Await;
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.FreePorts;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.cluster.ApplicationProcess;
-import io.lograft.torture.cluster.Await;
-import io.lograft.torture.cluster.FreePorts;
-import io.lograft.torture.cluster.LocalCluster;
-import io.lograft.torture.cluster.NodeCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,9 +69,8 @@ class KafkaStreamsIT {
         cluster = new LocalCluster(
                 directory,
                 3,
-                FreePorts.base(),
-                new NodeCommand(
-                        Stream.concat(QUICK_JVM.stream(), node.words().stream()).toList()),
+                FreePorts.base(3),
+                node.through(QUICK_JVM),
                 Map.of("group.initial.rebalance.delay.ms", "0"),
                 new Await(new SystemClock()));
         cluster.start();
@@ -100,18 +99,18 @@ class KafkaStreamsIT {
 
     @Test
     void anAggregationCountsEveryFlightOnce() throws Exception {
-        try (ApplicationProcess application = startApplication("first.log")) {
+        try (ChildProcess application = startApplication("first.log")) {
             process(application, 5_000);
             suspendInTransaction(application);
             application.kill();
         }
-        try (ApplicationProcess application = startApplication("second.log")) {
+        try (ChildProcess application = startApplication("second.log")) {
             process(application, 12_000);
             suspendInTransaction(application);
             killCoordinator();
             application.resume();
             process(application, 20_000);
-            application.end(60_000);
+            application.endInput(Duration.ofSeconds(60));
         }
         eventually().until(() -> !transaction().state().isOpen());
         output.endOffsets(output.assignment())
@@ -142,8 +141,8 @@ class KafkaStreamsIT {
                         Collectors.summarizingLong(flight -> Long.parseLong(flight.group(1)))));
     }
 
-    private ApplicationProcess startApplication(String log) throws IOException {
-        return new ApplicationProcess(
+    private ChildProcess startApplication(String log) throws IOException {
+        return ApplicationProcess.start(
                 QUICK_JVM,
                 DelaysByOrigin.class,
                 List.of(cluster.bootstrapServers(), directory.resolve("state").toString()),
@@ -151,7 +150,7 @@ class KafkaStreamsIT {
                 directory.resolve(log));
     }
 
-    private void process(ApplicationProcess application, int total) {
+    private void process(ChildProcess application, int total) {
         sendUpTo(total);
         eventually().untilAsserted(() -> assertTrue(read() >= total, application::lastWords));
     }
@@ -176,7 +175,7 @@ class KafkaStreamsIT {
     }
 
     /** Feeds the application until SIGSTOP finds it with uncommitted output. */
-    private void suspendInTransaction(ApplicationProcess application) {
+    private void suspendInTransaction(ChildProcess application) {
         eventually().until(() -> {
             application.resume();
             sendUpTo(sent + 5);

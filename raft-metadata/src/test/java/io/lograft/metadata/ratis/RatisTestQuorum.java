@@ -2,7 +2,6 @@ package io.lograft.metadata.ratis;
 
 import io.lograft.base.Address;
 import io.lograft.base.FatalHandler;
-import io.lograft.base.real.FreePorts;
 import io.lograft.metadata.identity.QuorumIdentity;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.identity.Voter;
@@ -10,6 +9,7 @@ import io.lograft.metadata.log.MetadataLog;
 import io.lograft.metadata.log.RecordingListener;
 import io.lograft.metadata.log.TestQuorum;
 import io.lograft.security.tls.NodeTls;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ final class RatisTestQuorum implements TestQuorum {
     @Override
     public Voter startNewcomer() {
         int id = voters.all().size() + newcomers.size() + 1;
-        Voter newcomer = voter(id, 7, new Address("127.0.0.1", FreePorts.of(1).get(0)));
+        Voter newcomer = voter(id, 7, new Address("127.0.0.1", FreePorts.one()));
         newcomers.put(id, newcomer);
         restart(id);
         return newcomer;

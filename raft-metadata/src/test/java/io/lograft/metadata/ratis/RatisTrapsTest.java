@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.real.FreePorts;
 import io.lograft.metadata.identity.QuorumIdentity;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.log.EntryCodec;
 import io.lograft.metadata.log.RecordingListener;
 import io.lograft.metadata.log.TestEntries;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -321,8 +321,7 @@ class RatisTrapsTest {
     void aSecondProcessOnTheSameDirectoryIsRefused() {
         try (RatisTestQuorum quorum = new RatisTestQuorum(directory, 1, SMALL)) {
             quorum.awaitLeader(quorum.ids());
-            QuorumVoters elsewhere =
-                    QuorumVoters.parse("1@127.0.0.1:" + FreePorts.of(1).get(0));
+            QuorumVoters elsewhere = QuorumVoters.parse("1@127.0.0.1:" + FreePorts.one());
             RatisMetadataLog second = new RatisMetadataLog(
                     new QuorumIdentity(1, 0, new UUID(7, 7), quorum.raftDirectory(1), false),
                     elsewhere,

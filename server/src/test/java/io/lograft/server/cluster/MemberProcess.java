@@ -4,6 +4,7 @@ import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
 import io.lograft.client.LograftClient;
+import io.lograft.testkit.ChildProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -16,26 +17,17 @@ import java.util.Map;
 /** A member of a group in a process of its own, which writes down what it reads. */
 final class MemberProcess implements AutoCloseable {
     private final Path output;
-    private final Process process;
+    private final ChildProcess process;
 
     MemberProcess(Path output, String bootstrap, String topic) {
         this.output = output;
         try {
-            process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx96m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            MemberProcess.class.getName(),
-                            bootstrap,
-                            topic,
-                            output.toString())
-                    .redirectErrorStream(true)
-                    .redirectOutput(Path.of(output + ".log").toFile())
-                    .start();
+            process = new ChildProcess(
+                    ChildProcess.java(
+                            List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                            MemberProcess.class,
+                            List.of(bootstrap, topic, output.toString())),
+                    Path.of(output + ".log"));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -68,7 +60,7 @@ final class MemberProcess implements AutoCloseable {
     }
 
     void kill() {
-        process.destroyForcibly();
+        process.close();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lograft.server.cluster;
 
+import io.lograft.testkit.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +12,6 @@ import java.util.stream.Stream;
 
 /** The JVM of a test node. Startup is mostly class loading, so the nodes share a class-data archive, as in the distribution. */
 final class NodeJvm {
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     /** The command up to the main class. */
     static final List<String> COMMAND = command();
@@ -28,7 +27,7 @@ final class NodeJvm {
         Path archive = archive(
                 classPath.stream().filter(entry -> entry.endsWith(".jar")).toList());
         return List.of(
-                JAVA,
+                ChildProcess.JAVA,
                 "-Xmx192m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -44,7 +43,7 @@ final class NodeJvm {
             Path archive = Files.createTempFile(Path.of("target"), "node-classes", ".jsa");
             archive.toFile().deleteOnExit();
             new ProcessBuilder(
-                            JAVA,
+                            ChildProcess.JAVA,
                             "-Xshare:dump",
                             "-XX:+UseSerialGC",
                             "-XX:SharedClassListFile=../deploy/src/main/dist/lib/classes.lst",

@@ -1,6 +1,7 @@
 package io.lograft.server.cluster;
 
-import io.lograft.base.real.FreePorts;
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** One node in a process of its own, on free ports of loopback. */
 final class NodeProcess implements AutoCloseable {
@@ -23,7 +23,7 @@ final class NodeProcess implements AutoCloseable {
     private final List<Integer> ports;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
-    private Process process;
+    private ChildProcess process;
 
     NodeProcess(int id, Path directory) {
         this.id = id;
@@ -65,10 +65,7 @@ final class NodeProcess implements AutoCloseable {
         options.addAll(List.of(overrides));
         options.forEach(option -> command.addAll(List.of("--override", option)));
         try {
-            process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
-                    .start();
+            process = new ChildProcess(command, logFile());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -113,34 +110,27 @@ final class NodeProcess implements AutoCloseable {
 
     /** As a power cut of this process: no shutdown hook runs. */
     void kill() {
-        process.destroyForcibly();
-        waitFor();
+        process.close();
     }
 
     /** Stops in good order; returns the exit code. */
     int stop() {
-        process.destroy();
+        process.handle().destroy();
         return waitFor();
     }
 
     int waitFor() {
         try {
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError("node " + id + " did not end within 30 s; its log:\n" + log());
-            }
-            return process.exitValue();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(interrupted);
+            return process.awaitExit(Duration.ofSeconds(30));
+        } catch (IOException late) {
+            throw new AssertionError("node " + id + " did not end; its log:\n" + log(), late);
         }
     }
 
     @Override
     public void close() {
         if (running()) {
-            process.destroyForcibly();
-            waitFor();
+            kill();
         }
     }
 }

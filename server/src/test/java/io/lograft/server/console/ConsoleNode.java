@@ -2,7 +2,7 @@ package io.lograft.server.console;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.lograft.base.real.FreePorts;
+import io.lograft.testkit.FreePorts;
 import io.lograft.client.LograftClient;
 import io.lograft.server.EmbeddedNode;
 import io.lograft.server.NodeFailure;

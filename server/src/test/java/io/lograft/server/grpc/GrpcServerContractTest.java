@@ -12,7 +12,6 @@ import io.lograft.base.Net;
 import io.lograft.base.NetServer;
 import io.lograft.base.StreamType;
 import io.lograft.base.contract.NetContract;
-import io.lograft.base.real.FreePorts;
 import io.lograft.base.real.SystemClock;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.client.grpc.GrpcNet;
@@ -24,6 +23,7 @@ import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
+import io.lograft.testkit.FreePorts;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -132,7 +132,7 @@ class GrpcServerContractTest
 
     @Override
     protected Address deserted() {
-        return new Address("127.0.0.1", FreePorts.of(1).get(0));
+        return new Address("127.0.0.1", FreePorts.one());
     }
 
     @Override

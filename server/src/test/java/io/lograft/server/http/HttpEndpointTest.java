@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lograft.base.real.FreePorts;
 import io.lograft.base.real.SystemClock;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.server.grpc.PortUnavailableException;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,7 +31,7 @@ class HttpEndpointTest {
 
     @BeforeEach
     void start() throws IOException {
-        port = FreePorts.of(1).get(0);
+        port = FreePorts.one();
         endpoint = endpoint();
         endpoint.add(new HttpPage("/hello", "a greeting", () -> HttpAnswer.text(200, "good day\n")));
         endpoint.add(new HttpPage("/sick", "a complaint", () -> HttpAnswer.text(503, "not well\n")));

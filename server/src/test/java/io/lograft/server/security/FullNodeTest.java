@@ -3,7 +3,7 @@ package io.lograft.server.security;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.base.real.FreePorts;
+import io.lograft.testkit.FreePorts;
 import io.lograft.client.BrokerLimit;
 import io.lograft.client.LograftClient;
 import io.lograft.security.ClientSecurity;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.real.FreePorts;
+import io.lograft.testkit.FreePorts;
 import io.lograft.client.LograftClient;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.tls.CertificateAuthority;

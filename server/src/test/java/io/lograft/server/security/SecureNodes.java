@@ -9,7 +9,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
-import io.lograft.base.real.FreePorts;
+import io.lograft.testkit.FreePorts;
 import io.lograft.base.real.SystemClock;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;

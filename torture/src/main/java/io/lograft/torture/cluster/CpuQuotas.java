@@ -1,5 +1,6 @@
 package io.lograft.torture.cluster;
 
+import io.lograft.testkit.cluster.NodeCommand;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.lograft.torture.cluster;
 
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
@@ -7,7 +8,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.Closed;
 import io.lograft.base.TopicId;
 import io.lograft.base.real.Fault;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;

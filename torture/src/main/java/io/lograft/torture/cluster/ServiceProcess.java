@@ -3,20 +3,24 @@ package io.lograft.torture.cluster;
 import io.lograft.base.Address;
 import io.lograft.cli.local.NodePage;
 import io.lograft.security.ClientSecurity;
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.LogTail;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.NodeCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A Connect worker or a SQL server of a cluster, on a loopback port. It ends with this process at the latest. Used by one thread. */
 @NullMarked
 public final class ServiceProcess implements AutoCloseable {
-    private static final long END_LIMIT_SECONDS = 90;
+    private static final Duration END_LIMIT = Duration.ofSeconds(90);
     private static final int HEALTH_LIMIT_MS = 15_000;
 
     private final List<String> arguments;
@@ -24,8 +28,8 @@ public final class ServiceProcess implements AutoCloseable {
     private final Address address;
     private final ClientSecurity security;
     private final boolean secure;
-    private final Thread lastResort = new Thread(this::killNow, "end-of-service");
-    private volatile @Nullable Process process;
+
+    private volatile @Nullable ChildProcess process;
 
     /** Writes its configuration into a new directory, and starts nothing. {@code words} follow the launcher, such as {@code sql server}. */
     public ServiceProcess(LocalCluster cluster, List<String> words, int port, Path directory, List<String> settings)
@@ -45,7 +49,6 @@ public final class ServiceProcess implements AutoCloseable {
             arguments.add("--command-config=" + cluster.admin().write(directory.resolve("login.properties")));
         }
         Files.write(config, lines);
-        Runtime.getRuntime().addShutdownHook(lastResort);
     }
 
     public String url() {
@@ -54,11 +57,8 @@ public final class ServiceProcess implements AutoCloseable {
 
     /** Starts it from the distribution of this command; it is not ready yet. */
     public void start(NodeCommand command) throws IOException {
-        process = new ProcessBuilder(command.other(arguments))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
-                .start();
+        process =
+                new ChildProcess(new ProcessBuilder(command.other(arguments)).directory(directory.toFile()), logFile());
     }
 
     /** Why it is not ready; null if it is. */
@@ -76,33 +76,24 @@ public final class ServiceProcess implements AutoCloseable {
     }
 
     public long pid() {
-        return Objects.requireNonNull(process).pid();
+        return Objects.requireNonNull(process).handle().pid();
     }
 
     /** Shuts it down gracefully, or with SIGKILL, and waits until it has exited. */
-    public void end(boolean gracefully) throws IOException, InterruptedException {
-        Process running = Objects.requireNonNull(process);
+    public void end(boolean gracefully) throws IOException {
+        ChildProcess running = Objects.requireNonNull(process);
         if (gracefully) {
-            running.destroy();
+            running.terminate(END_LIMIT);
         } else {
-            running.destroyForcibly();
-        }
-        if (!running.waitFor(END_LIMIT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException(url() + " did not exit within " + END_LIMIT_SECONDS + " s; its log ends:\n"
-                    + LogTail.of(logFile()));
-        }
-    }
-
-    private void killNow() {
-        Process running = process;
-        if (running != null) {
-            running.destroyForcibly();
+            running.kill();
         }
     }
 
     @Override
     public void close() {
-        killNow();
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        ChildProcess running = process;
+        if (running != null) {
+            running.close();
+        }
     }
 }

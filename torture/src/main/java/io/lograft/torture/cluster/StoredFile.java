@@ -1,5 +1,6 @@
 package io.lograft.torture.cluster;
 
+import io.lograft.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

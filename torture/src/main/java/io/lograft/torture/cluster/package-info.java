@@ -1,2 +1,2 @@
-/** A cluster of real node processes that can be killed, stopped and continued. Ends all that it started. */
+/** What the scenarios add to the test kit's clusters: faults of disks, clocks and limits, views of the nodes, and further processes. */
 package io.lograft.torture.cluster;

@@ -1,7 +1,7 @@
 package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.ProducerConfig;
 import io.lograft.torture.history.HistoryWriter;

@@ -3,7 +3,7 @@ package io.lograft.torture.load;
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;

@@ -2,8 +2,8 @@ package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
 import io.lograft.base.real.LoopThread;
-import io.lograft.torture.cluster.Await;
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.Await;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.torture.history.HistoryWriter;
 import io.lograft.torture.history.Outcome;
 import io.lograft.torture.history.SendEvent;

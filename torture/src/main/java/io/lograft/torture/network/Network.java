@@ -1,8 +1,8 @@
 package io.lograft.torture.network;
 
 import io.lograft.base.Address;
-import io.lograft.torture.cluster.Host;
-import io.lograft.torture.cluster.Hosts;
+import io.lograft.testkit.cluster.Host;
+import io.lograft.testkit.cluster.Hosts;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.lograft.torture.network;
 
-import io.lograft.torture.cluster.Host;
+import io.lograft.testkit.cluster.Host;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;

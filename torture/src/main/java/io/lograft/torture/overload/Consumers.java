@@ -1,7 +1,7 @@
 package io.lograft.torture.overload;
 
-import io.lograft.torture.cluster.Await;
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.Await;
+import io.lograft.testkit.NotInTimeException;
 import java.util.concurrent.CompletableFuture;
 
 /** Many consumers with connections of their own. Used by one thread. */

@@ -1,6 +1,6 @@
 package io.lograft.torture.overload;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.lograft.torture.overload;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;

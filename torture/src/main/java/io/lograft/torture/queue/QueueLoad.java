@@ -3,7 +3,7 @@ package io.lograft.torture.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.base.Clock;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;

@@ -4,7 +4,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;

@@ -3,7 +3,7 @@ package io.lograft.torture.soak;
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.SystemClock;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.torture.history.HistoryWriter;
 import io.lograft.torture.load.LoadShape;

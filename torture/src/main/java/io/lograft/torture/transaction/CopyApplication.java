@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.transaction.JournalEntry.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;

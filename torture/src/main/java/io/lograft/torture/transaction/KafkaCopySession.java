@@ -1,6 +1,6 @@
 package io.lograft.torture.transaction;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

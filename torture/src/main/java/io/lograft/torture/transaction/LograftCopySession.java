@@ -1,7 +1,7 @@
 package io.lograft.torture.transaction;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lograft.base.Address;
-import io.lograft.torture.cluster.Host;
+import io.lograft.testkit.cluster.Host;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

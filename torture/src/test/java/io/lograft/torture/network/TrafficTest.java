@@ -2,7 +2,7 @@ package io.lograft.torture.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.torture.cluster.Host;
+import io.lograft.testkit.cluster.Host;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

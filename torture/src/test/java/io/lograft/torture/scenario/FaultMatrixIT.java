@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.real.SystemClock;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.cluster.FailingSyncs;
-import io.lograft.torture.cluster.FreePorts;
-import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.network.Network;
 import io.lograft.torture.scenario.crash.AllNodes;
@@ -70,7 +69,7 @@ class FaultMatrixIT {
                 NodeCommand.ofDistribution(Path.of(System.getProperty("lograft.distribution"))),
                 Optional.empty(),
                 Path.of("target", "torture").toAbsolutePath(),
-                FreePorts.base(),
+                Settings.freeBasePort(),
                 new LoadShape(6, 1_000, 100),
                 1,
                 0,

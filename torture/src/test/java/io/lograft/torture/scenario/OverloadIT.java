@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.real.SystemClock;
-import io.lograft.torture.cluster.FreePorts;
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.scenario.harness.Report;
 import io.lograft.torture.scenario.harness.ReportPrinter;
@@ -30,7 +29,7 @@ class OverloadIT {
                 NodeCommand.ofDistribution(Path.of(System.getProperty("lograft.distribution"))),
                 Optional.empty(),
                 Path.of("target", "torture").toAbsolutePath(),
-                FreePorts.base(),
+                Settings.freeBasePort(),
                 new LoadShape(6, 200, 100),
                 1,
                 0,

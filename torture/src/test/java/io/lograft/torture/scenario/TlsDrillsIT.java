@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.real.SystemClock;
-import io.lograft.torture.cluster.FreePorts;
-import io.lograft.torture.cluster.Hosts;
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.cluster.Hosts;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;
@@ -35,7 +34,7 @@ class TlsDrillsIT {
                 NodeCommand.ofDistribution(Path.of(System.getProperty("lograft.distribution"))),
                 Optional.empty(),
                 Path.of("target", "torture").toAbsolutePath(),
-                FreePorts.base(),
+                Settings.freeBasePort(),
                 new LoadShape(6, 100, 100),
                 1,
                 0,

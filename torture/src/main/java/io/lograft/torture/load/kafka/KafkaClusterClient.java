@@ -1,6 +1,6 @@
 package io.lograft.torture.load.kafka;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.load.CommittingMember;
 import io.lograft.torture.load.RecordReader;

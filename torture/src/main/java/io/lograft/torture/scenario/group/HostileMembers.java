@@ -10,7 +10,7 @@ import io.lograft.proto.v1.Leave;
 import io.lograft.proto.v1.MemberStart;
 import io.lograft.proto.v1.Subscription;
 import io.lograft.proto.v1.TopicPartitions;
-import io.lograft.torture.cluster.Await;
+import io.lograft.testkit.Await;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.group.GroupHistory;
 import io.lograft.torture.group.MemberApplication;

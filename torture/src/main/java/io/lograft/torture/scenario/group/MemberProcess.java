@@ -1,6 +1,7 @@
 package io.lograft.torture.scenario.group;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.cluster.ApplicationProcess;
 import io.lograft.torture.group.GroupHistory;
 import io.lograft.torture.group.MemberApplication;
@@ -8,6 +9,7 @@ import io.lograft.torture.group.MemberJournal;
 import io.lograft.torture.scenario.harness.Report;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** One process with a member in each of the two groups, from its start to its end. Used by one thread. */
@@ -17,14 +19,14 @@ final class MemberProcess implements AutoCloseable {
 
     private final Path directory;
     private final String name;
-    private final ApplicationProcess process;
+    private final ChildProcess process;
     private long diedMs = Long.MAX_VALUE;
 
     MemberProcess(Class<?> application, ClientAccess access, String topic, String name, Path directory)
             throws IOException {
         this.directory = directory;
         this.name = name;
-        this.process = new ApplicationProcess(
+        this.process = ApplicationProcess.start(
                 application,
                 List.of(
                         access.write(directory.resolve(name + ".properties")).toString(),
@@ -44,7 +46,7 @@ final class MemberProcess implements AutoCloseable {
     }
 
     /** @param nowMs wall-clock time right before */
-    void kill(long nowMs) throws InterruptedException {
+    void kill(long nowMs) throws IOException {
         diedMs = nowMs;
         process.kill();
     }
@@ -58,8 +60,8 @@ final class MemberProcess implements AutoCloseable {
     }
 
     /** Has it leave its groups in good order. */
-    void leave() throws IOException, InterruptedException {
-        process.end(END_LIMIT_MS);
+    void leave() throws IOException {
+        process.endInput(Duration.ofMillis(END_LIMIT_MS));
     }
 
     /** Adds what it wrote as a member of this group, and notes exceptions that reached it. */

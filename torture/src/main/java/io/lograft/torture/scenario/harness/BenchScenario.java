@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.Hosts;
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.cluster.Hosts;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import io.lograft.torture.history.Checker;
 import io.lograft.torture.network.Network;

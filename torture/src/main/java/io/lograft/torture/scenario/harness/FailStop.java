@@ -1,9 +1,9 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.real.Fault;
-import io.lograft.torture.cluster.Await;
-import io.lograft.torture.cluster.NodeProcess;
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.Await;
+import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.NotInTimeException;
 import java.util.concurrent.TimeUnit;
 
 /** What a node does whose disk fails it: it ends by itself, at once, and says so with its exit code. */

@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.LocalCluster;
+import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import java.io.Closeable;

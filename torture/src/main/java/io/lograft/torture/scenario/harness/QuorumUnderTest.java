@@ -4,7 +4,7 @@ import io.lograft.client.LograftClient;
 import io.lograft.client.QuorumChange;
 import io.lograft.client.QuorumDescription;
 import io.lograft.client.QuorumDescription.VoterDescription;
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.torture.load.MetadataWriter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

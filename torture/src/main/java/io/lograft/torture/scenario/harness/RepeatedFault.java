@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.Await;
+import io.lograft.testkit.Await;
 
 /**
  * A fault that is repeated on one cluster, with its recovery awaited each time.

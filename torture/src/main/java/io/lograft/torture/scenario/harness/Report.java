@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.Await;
+import io.lograft.testkit.Await;
 import io.lograft.torture.history.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;

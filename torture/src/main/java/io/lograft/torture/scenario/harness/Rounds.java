@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.Await;
-import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.testkit.Await;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.util.Locale;
 
 /** The rounds of a scenario with several kinds of a fault: each round has every kind once. */

@@ -1,6 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.FreePorts;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.cluster.Release;
 import io.lograft.torture.load.LoadShape;
 import java.nio.file.Path;
@@ -49,5 +50,10 @@ public record Settings(
     /** Load before the first fault, {@code usualMs} unless it was set. */
     long warmUpOr(long usualMs) {
         return warmUpMs == USUAL_WARM_UP ? usualMs : warmUpMs;
+    }
+
+    /** Returns a base port with free ports for more nodes than any scenario needs. */
+    public static int freeBasePort() {
+        return FreePorts.base(10);
     }
 }

@@ -1,9 +1,9 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.Clock;
-import io.lograft.torture.cluster.Await;
-import io.lograft.torture.cluster.LocalCluster;
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.Await;
+import io.lograft.testkit.cluster.LocalCluster;
+import io.lograft.testkit.cluster.NodeCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.operation;
 
-import io.lograft.torture.cluster.Hosts;
+import io.lograft.testkit.cluster.Hosts;
 import io.lograft.torture.scenario.harness.BenchScenario;
 import io.lograft.torture.scenario.harness.Stage;
 

@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.operation;
 
-import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.load.GroupCommits;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;

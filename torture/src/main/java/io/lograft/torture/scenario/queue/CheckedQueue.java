@@ -10,7 +10,7 @@ import io.lograft.client.ConsumerRecord;
 import io.lograft.client.LograftClient;
 import io.lograft.client.QueueDescription;
 import io.lograft.metadata.image.QueueSettings;
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.torture.queue.QueueHistory;
 import io.lograft.torture.queue.QueueLoad;
 import io.lograft.torture.scenario.harness.Bench;

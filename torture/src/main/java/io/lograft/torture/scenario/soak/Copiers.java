@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.soak;
 
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.transaction.CopyProcess;
 import io.lograft.torture.transaction.JournalEntry;

@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.soak;
 
 import io.lograft.client.LograftClient;
-import io.lograft.torture.cluster.Hosts;
-import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.testkit.cluster.Hosts;
+import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.load.LograftClusterClient;
 import io.lograft.torture.network.Network;

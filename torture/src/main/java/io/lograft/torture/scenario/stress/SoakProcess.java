@@ -1,12 +1,14 @@
 package io.lograft.torture.scenario.stress;
 
-import io.lograft.bench.tls.ClientAccess;
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.cluster.ApplicationProcess;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.soak.SoakApplication;
 import io.lograft.torture.soak.SoakOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** The application's process. Used by one thread. */
@@ -14,11 +16,11 @@ final class SoakProcess implements AutoCloseable {
     private static final int HEAP_MIB = 192;
 
     private final Path directory;
-    private final ApplicationProcess process;
+    private final ChildProcess process;
 
     SoakProcess(ClientAccess access, String topic, LoadShape load, long sampleMs, Path directory) throws IOException {
         this.directory = directory;
-        this.process = new ApplicationProcess(
+        this.process = ApplicationProcess.start(
                 SoakApplication.class,
                 List.of(
                         access.write(directory.resolve("application.properties"))
@@ -47,8 +49,8 @@ final class SoakProcess implements AutoCloseable {
     }
 
     /** Asks it to end, which takes as long as it takes to read everything back. */
-    void end(long limitMs) throws IOException, InterruptedException {
-        process.end(limitMs);
+    void end(long limitMs) throws IOException {
+        process.endInput(Duration.ofMillis(limitMs));
     }
 
     /** The end of what it printed. */

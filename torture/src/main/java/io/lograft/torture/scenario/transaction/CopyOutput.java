@@ -4,7 +4,7 @@ import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
-import io.lograft.torture.cluster.NotInTimeException;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;

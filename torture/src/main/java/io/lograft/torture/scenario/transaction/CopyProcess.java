@@ -1,8 +1,9 @@
 package io.lograft.torture.scenario.transaction;
 
+import io.lograft.testkit.ChildProcess;
+import io.lograft.testkit.NotInTimeException;
+import io.lograft.testkit.cluster.Host;
 import io.lograft.torture.cluster.ApplicationProcess;
-import io.lograft.torture.cluster.Host;
-import io.lograft.torture.cluster.NotInTimeException;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.transaction.CopyApplication;
 import io.lograft.torture.transaction.CopyApplication.Command;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +28,7 @@ public final class CopyProcess implements AutoCloseable {
     private final Bench bench;
     private final Host host;
     private final String transactionalId;
-    private final ApplicationProcess process;
+    private final ChildProcess process;
     private final Reader journalFile;
     private final StringBuilder line = new StringBuilder();
     private final List<JournalEntry> journal = new ArrayList<>();
@@ -49,7 +51,7 @@ public final class CopyProcess implements AutoCloseable {
                 name,
                 file.toString(),
                 bench.cluster().rack(1 + Math.floorMod(transactionalId.hashCode(), Bench.NODES)));
-        this.process = new ApplicationProcess(
+        this.process = ApplicationProcess.start(
                 host.command(List.of()),
                 CopyApplication.class,
                 arguments,
@@ -109,12 +111,12 @@ public final class CopyProcess implements AutoCloseable {
         return journal.get(await(Kind.PAUSED, from)).transaction();
     }
 
-    public void kill() throws InterruptedException {
+    public void kill() throws IOException {
         process.kill();
     }
 
-    public void stop() throws IOException, InterruptedException {
-        process.end(GIVE_UP_MS);
+    public void stop() throws IOException {
+        process.endInput(Duration.ofMillis(GIVE_UP_MS));
     }
 
     @Override

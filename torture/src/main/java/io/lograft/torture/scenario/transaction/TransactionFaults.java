@@ -2,11 +2,11 @@ package io.lograft.torture.scenario.transaction;
 
 import io.lograft.client.TransactionDescription;
 import io.lograft.dataplane.api.group.GroupCoordinator;
-import io.lograft.torture.cluster.Await;
+import io.lograft.testkit.Await;
 import io.lograft.torture.cluster.ClusterState;
-import io.lograft.torture.cluster.Host;
+import io.lograft.testkit.cluster.Host;
 import io.lograft.torture.cluster.LoopDisk;
-import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.network.HeldRequest;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;

@@ -1,6 +1,6 @@
 package io.lograft.torture.scenario.transaction;
 
-import io.lograft.torture.cluster.Hosts;
+import io.lograft.testkit.cluster.Hosts;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.network.Network;
 import io.lograft.torture.scenario.harness.Bench;

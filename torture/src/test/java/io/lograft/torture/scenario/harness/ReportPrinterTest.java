@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lograft.torture.cluster.Await;
+import io.lograft.testkit.Await;
 import io.lograft.torture.history.Checker;
 import io.lograft.torture.history.Outcome;
 import io.lograft.torture.history.SendEvent;

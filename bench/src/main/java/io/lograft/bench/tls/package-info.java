@@ -1,5 +1,0 @@
-/** Certificates and ACLs for the secure clusters of benchmarks and fault scenarios. */
-@NullMarked
-package io.lograft.bench.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package io.lograft.testkit.cluster;
+
+import io.lograft.testkit.FreePorts;
+import java.util.List;
+
+/** This machine, at its loopback address. */
+enum Loopback implements Host {
+    HOST;
+
+    @Override
+    public String address() {
+        return "127.0.0.1";
+    }
+
+    @Override
+    public List<String> command(List<String> words) {
+        return words;
+    }
+
+    @Override
+    public boolean isFree(int port) {
+        return FreePorts.isFree(port);
+    }
+}

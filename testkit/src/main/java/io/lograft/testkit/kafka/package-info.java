@@ -1,0 +1,2 @@
+/** Runs the nodes of a real Apache Kafka in a process cluster. */
+package io.lograft.testkit.kafka;

@@ -1,0 +1,5 @@
+/** Certificates and ACLs for the secure clusters of benchmarks and fault scenarios. */
+@NullMarked
+package io.lograft.testkit.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,6 @@
 package io.lograft.bench.compare;
 
 import io.lograft.cli.load.SendLoop;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -93,17 +92,6 @@ enum Cell {
         this.recordBytes = recordBytes;
         this.partitions = partitions;
         this.producers = producers;
-    }
-
-    static List<String> words() {
-        return Arrays.stream(values()).map(Cell::toString).toList();
-    }
-
-    static Cell of(String word) {
-        return Arrays.stream(values())
-                .filter(cell -> cell.word.equals(word))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no cell '" + word + "'; there are " + words()));
     }
 
     Load load() {

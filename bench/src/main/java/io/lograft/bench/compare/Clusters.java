@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.bench.BenchCommand;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.kafka.KafkaCluster;
 import io.lograft.testkit.kafka.KafkaJava;
@@ -19,8 +20,6 @@ final class Clusters implements AutoCloseable {
     private static final int NODES = 3;
 
     private final Path directory;
-    private final Path distribution;
-    private final Path kafkaLibraries;
 
     private final @Nullable EqualTls tls;
     private final Map<String, String> adminLogin;
@@ -31,10 +30,8 @@ final class Clusters implements AutoCloseable {
     private LograftCluster baseline;
     private LocalCluster kafka;
 
-    Clusters(Path directory, Path distribution, Path kafkaLibraries, @Nullable EqualTls tls) {
+    Clusters(Path directory, @Nullable EqualTls tls) {
         this.directory = directory;
-        this.distribution = distribution;
-        this.kafkaLibraries = kafkaLibraries;
 
         this.tls = tls;
         this.adminLogin = tls == null ? Map.of() : tls.keys().certificateLogin(ClusterKeys.ADMIN);
@@ -60,7 +57,7 @@ final class Clusters implements AutoCloseable {
 
     private LograftCluster lograft() throws IOException {
         if (lograft == null) {
-            lograft = startLograft("lograft", distribution);
+            lograft = startLograft("lograft", BenchCommand.distribution());
         }
         return lograft;
     }
@@ -96,7 +93,7 @@ final class Clusters implements AutoCloseable {
     }
 
     private LocalCluster startKafka(String name, List<String> jvmOptions) throws IOException {
-        KafkaJava java = new KafkaJava(kafkaLibraries, jvmOptions);
+        KafkaJava java = new KafkaJava(BenchCommand.kafkaLibraries(), jvmOptions);
         Map<String, String> options = new HashMap<>(tls == null ? Map.of() : tls.kafkaOptions());
         // The next round waits for the files of a deleted topic, which Kafka would keep for a minute.
         options.put("log.segment.delete.delay.ms", "1000");

@@ -1,7 +1,5 @@
 package io.lograft.bench.compare;
 
-import java.util.Arrays;
-
 /** What can be put beside what. */
 enum Competitor {
     LOGRAFT("lograft"),
@@ -17,14 +15,6 @@ enum Competitor {
 
     Competitor(String word) {
         this.word = word;
-    }
-
-    static Competitor of(String word) {
-        return Arrays.stream(values())
-                .filter(competitor -> competitor.word.equals(word))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "no competitor '" + word + "'; there are " + Arrays.toString(values())));
     }
 
     @Override

@@ -12,32 +12,43 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Parameters;
 
 /**
  * The client's part of {@code bench/node}: {@code create ADDRESS PARTITIONS}, {@code fill ADDRESS PARTITIONS MIB_EACH} (0:
  * one record), {@code more} the same without making the topics, {@code touch ADDRESS PARTITIONS}: a record to and from some of them.
  */
-public final class NodeLoad {
+public final class NodeLoad implements Runnable {
     private static final int TOPIC_PARTITIONS = 10_000;
     private static final int IN_FLIGHT = 256;
     private static final int RECORD_BYTES = 64 << 10;
     private static final int TOUCHED = 10;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private NodeLoad() {}
+    @Parameters(index = "0")
+    private String step;
 
-    public static void main(String[] arguments) {
-        int partitions = Integer.parseInt(arguments[2]);
-        try (LograftClient client = LograftClient.connect(arguments[1])) {
-            switch (arguments[0]) {
+    @Parameters(index = "1")
+    private String address;
+
+    @Parameters(index = "2")
+    private int partitions;
+
+    @Parameters(index = "3")
+    private int mibEach;
+
+    @Override
+    public void run() {
+        try (LograftClient client = LograftClient.connect(address)) {
+            switch (step) {
                 case "create" -> create(client.admin(), partitions, Map.of());
                 case "fill" -> {
                     create(client.admin(), partitions, Map.of("flush", "async"));
-                    fill(client, partitions, Integer.parseInt(arguments[3]));
+                    fill(client, partitions, mibEach);
                 }
-                case "more" -> fill(client, partitions, Integer.parseInt(arguments[3]));
+                case "more" -> fill(client, partitions, mibEach);
                 case "touch" -> touch(client, partitions);
-                default -> throw new IllegalArgumentException("create, fill, more or touch, not " + arguments[0]);
+                default -> throw new IllegalArgumentException("create, fill, more or touch, not " + step);
             }
         }
     }

@@ -23,6 +23,11 @@ public final class Recording {
 
     private final Map<String, List<Double>> rounds = new LinkedHashMap<>();
 
+    /** Refuses a file that cannot be used, so that no measurement is lost. */
+    public void requireUsableFile() throws IOException {
+        new ResultsFile(file).read();
+    }
+
     /** Adds a measurement. Several of one quantity are saved as their median and range. */
     public void add(String quantity, double measured) {
         rounds.computeIfAbsent(quantity, absent -> new ArrayList<>()).add(measured);
@@ -34,9 +39,19 @@ public final class Recording {
         rounds.forEach((quantity, measured) -> values.put(
                 quantity,
                 Value.of(measured.stream().mapToDouble(Double::doubleValue).toArray())));
+        save(name, Run.here(command(), List.of(), values));
+    }
+
+    /** Saves a run that the benchmark has summarized itself. */
+    public void save(String name, Run run) throws IOException {
+        new ResultsFile(file).save(name, run);
+        benchmark.commandLine().getOut().println("results: " + name + " in " + file);
+    }
+
+    /** Returns the command line that started the benchmark. */
+    public String command() {
         List<String> words = new ArrayList<>(List.of(benchmark.root().name()));
         words.addAll(benchmark.root().commandLine().getParseResult().originalArgs());
-        new ResultsFile(file).save(name, Run.here(String.join(" ", words), List.of(), values));
-        benchmark.commandLine().getOut().println("results: " + name + " in " + file);
+        return String.join(" ", words);
     }
 }

@@ -1,8 +1,7 @@
 package io.lograft.bench.schema;
 
-import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.client.LograftClient;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.serde.RestRegistry;
@@ -10,20 +9,15 @@ import io.lograft.serde.SchemaRegistry;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Asks one node for random IDs, one request at a time, over REST and gRPC in turns. */
 @Command(name = "lookup", description = "Measure the latency of a lookup by ID.")
-final class LookupLatency implements Callable<Integer> {
+public final class LookupLatency extends ReportCommand {
     private static final int CONCURRENT_REGISTRATIONS = 16;
-
-    @Mixin
-    private Recording results;
 
     @Option(names = "--schemas", description = "Registered schemas.")
     private int schemas = 10_000;
@@ -37,13 +31,9 @@ final class LookupLatency implements Callable<Integer> {
     @Option(names = "--rounds", description = "Measured rounds.")
     private int rounds = 3;
 
-    @Option(names = "--directory", description = "A directory to create and delete.")
-    private Path directory = Path.of("/var/tmp/lograft-schemas");
-
     @Override
-    public Integer call() throws Exception {
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster cluster = SchemasMain.cluster(work);
+    protected int run(Path work) throws Exception {
+        try (LograftCluster cluster = new LograftCluster(work.resolve("lograft"), distribution());
                 LograftClient client = cluster.admin().connect()) {
             long startedNs = System.nanoTime();
             for (int first = 0; first < schemas; first += CONCURRENT_REGISTRATIONS) {

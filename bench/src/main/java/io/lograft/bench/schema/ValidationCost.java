@@ -1,9 +1,8 @@
 package io.lograft.bench.schema;
 
 import io.lograft.base.real.SystemClock;
-import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -26,25 +25,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Sends the same records to three topics of one cluster, in alternating short slices, so that the machine's changes of speed affect all. */
 @Command(
         name = "validation",
         description = "Compare produce throughput without validation, with that of IDs, and with that of contents.")
-final class ValidationCost implements Callable<Integer> {
+public final class ValidationCost extends ReportCommand {
     private static final List<String> LEVELS = List.of("none", "id", "content");
     private static final int PARTITIONS = 6;
     private static final int DISTINCT_RECORDS = 1_024;
     private static final long SLICE_MS = 200;
-
-    @Mixin
-    private Recording results;
 
     @Option(names = "--types", split = ",", description = "Schema languages: avro, protobuf, json.")
     private List<String> types = List.of("avro", "protobuf", "json");
@@ -61,17 +55,10 @@ final class ValidationCost implements Callable<Integer> {
     @Option(names = "--seconds", description = "Seconds of load in each block.")
     private int seconds = 6;
 
-    @Option(names = "--directory", description = "A directory to create and delete.")
-    private Path directory = Path.of("/var/tmp/lograft-schemas");
-
     @Override
-    public Integer call() throws Exception {
-        if (blocks < 2 || seconds < 1) {
-            System.err.println("a spread needs --blocks of at least 2 and --seconds of at least 1");
-            return 2;
-        }
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster cluster = SchemasMain.cluster(work);
+    protected int run(Path work) throws Exception {
+        require(blocks >= 2 && seconds >= 1, "a spread needs --blocks of at least 2 and --seconds of at least 1");
+        try (LograftCluster cluster = new LograftCluster(work.resolve("lograft"), distribution());
                 LograftClient client = cluster.admin().connect()) {
             System.out.println("| type | records/s without validation | IDs | contents |\n|---|---|---|---|");
             types.forEach(type -> measure(client, type));

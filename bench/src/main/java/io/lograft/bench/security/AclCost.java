@@ -1,8 +1,7 @@
 package io.lograft.bench.security;
 
 import io.lograft.base.real.SystemClock;
-import io.lograft.bench.WorkingDirectory;
-import io.lograft.bench.results.Recording;
+import io.lograft.bench.ReportCommand;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -15,11 +14,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -27,7 +24,7 @@ import picocli.CommandLine.Option;
  * speed affect both. Halfway through each block the ACLs move to the other cluster, which cancels any difference between them.
  */
 @Command(name = "acls", description = "Compare produce throughput with and without 10,000 further ACLs.")
-final class AclCost implements Callable<Integer> {
+public final class AclCost extends ReportCommand {
     private static final String USER = "load";
     private static final String TOPIC = "orders-europe";
     private static final int PARTITIONS = 6;
@@ -41,9 +38,6 @@ final class AclCost implements Callable<Integer> {
     /** Unmeasured load on each cluster, in which its nodes apply the change of ACLs. */
     private static final long LEAD_IN_MS = 1_500;
 
-    @Mixin
-    private Recording results;
-
     @Option(names = "--client", description = "The Java client: ${COMPLETION-CANDIDATES}.")
     private JavaClient.Kind client = JavaClient.Kind.lograft;
 
@@ -56,24 +50,17 @@ final class AclCost implements Callable<Integer> {
     @Option(names = "--seconds", description = "Seconds of measured load in each half of a block.")
     private int seconds = 10;
 
-    @Option(names = "--directory", description = "A directory to create and delete.")
-    private Path directory = Path.of("/var/tmp/lograft-acls");
-
     private final RandomPayload payload = new RandomPayload(RECORD_BYTES, 17);
 
     /** Records per second. */
     private record Rates(double few, double many) {}
 
     @Override
-    public Integer call() throws Exception {
-        if (blocks < 2 || seconds < 1) {
-            System.err.println("a spread needs --blocks of at least 2 and --seconds of at least 1");
-            return 2;
-        }
+    protected int run(Path work) throws Exception {
+        require(blocks >= 2 && seconds >= 1, "a spread needs --blocks of at least 2 and --seconds of at least 1");
         List<Rates> measured = new ArrayList<>();
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                Side one = new Side(work.path().resolve("one"));
-                Side other = new Side(work.path().resolve("other"))) {
+        try (Side one = new Side(work.resolve("one"));
+                Side other = new Side(work.resolve("other"))) {
             for (int i = -warmUp; i < blocks; i++) {
                 // Each block starts as the previous one ended, and so needs only one move of the ACLs.
                 Rates first = i % 2 == 0 ? measure(one, other) : measure(other, one);

@@ -5,10 +5,8 @@ import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.lograft.base.real.SystemClock;
-import io.lograft.bench.WorkingDirectory;
-import io.lograft.bench.results.Recording;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.security.JavaClient.Kind;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
@@ -22,6 +20,7 @@ import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishStatus;
 import io.lograft.proto.v1.QuotaEntity;
+import io.lograft.testkit.tls.ClientAccess;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -38,7 +36,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs each kind of load as fast as its quota allows, as a user of its own, and compares the rate with the quota. */
@@ -46,7 +43,7 @@ import picocli.CommandLine.Option;
         name = "quotas",
         description =
                 "Compare the rates of throttled clients with their quotas. Exits with 1 if one is more than 10%% off.")
-final class QuotaAccuracy implements Callable<Integer> {
+public final class QuotaAccuracy extends ReportCommand {
     private static final double TOLERANCE = 0.1;
     private static final int RECORD_BYTES = 1_024;
     private static final int BATCH_BYTES = 64 << 10;
@@ -60,9 +57,6 @@ final class QuotaAccuracy implements Callable<Integer> {
     private static final String ALL_LEADERS = "all-leaders";
     private static final String BACKLOG = "backlog";
 
-    @Mixin
-    private Recording results;
-
     @Option(names = "--mib", description = "The produce and fetch quotas, in MiB/s.")
     private double mib = 2;
 
@@ -74,9 +68,6 @@ final class QuotaAccuracy implements Callable<Integer> {
 
     @Option(names = "--seconds", description = "Measured seconds of each load.")
     private int seconds = 6;
-
-    @Option(names = "--directory", description = "A directory to create and delete.")
-    private Path directory = Path.of("/var/tmp/lograft-quotas");
 
     private final RandomPayload payload = new RandomPayload(RECORD_BYTES, 17);
 
@@ -114,10 +105,9 @@ final class QuotaAccuracy implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws Exception {
+    protected int run(Path work) throws Exception {
         List<Load> loads = loads();
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                SecureCluster cluster = new SecureCluster(work.path())) {
+        try (SecureCluster cluster = new SecureCluster(work)) {
             List<ClientAccess> users = new ArrayList<>();
             for (Load load : loads) {
                 String user = "user-" + users.size();

@@ -1,5 +1,6 @@
 package io.lograft.bench.security;
 
+import io.lograft.bench.BenchCommand;
 import io.lograft.bench.compare.LograftCluster;
 import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
@@ -22,8 +23,7 @@ final class SecureCluster implements AutoCloseable {
 
     SecureCluster(Path directory) throws IOException {
         this.keys = new ClusterKeys(directory.resolve("tls"));
-        this.nodes = new LograftCluster(
-                directory.resolve("lograft"), Path.of(System.getProperty("lograft.distribution")), keys);
+        this.nodes = new LograftCluster(directory.resolve("lograft"), BenchCommand.distribution(), keys);
         // Does not wait for a connection: a failure here would leave the nodes running.
         this.client = nodes.admin().builder().build();
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class ReportTest {
-    private static final CommandLine COMMAND = new CommandLine(CompareOptions.command());
+
     private static final Figure RATE = Figure.MIB_WITH_WRITE_BACK;
 
     private static final List<Summary> SUMMARIES = List.of(
@@ -61,6 +61,6 @@ class ReportTest {
     }
 
     private static String nameOfRun(String... arguments) {
-        return CompareOptions.of(COMMAND.parseArgs(arguments)).nameOfRun(Cell.END_TO_END);
+        return CommandLine.populateCommand(new CompareCommand(), arguments).nameOfRun(Cell.END_TO_END);
     }
 }

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** The {@code lograft} command of the distribution that the nodes run from, as operators use it. Used by one thread. */
+@NullMarked
 public final class CommandLine {
 
     private final NodeCommand command;

@@ -2,8 +2,10 @@ package io.lograft.testkit.cluster;
 
 import io.lograft.testkit.FreePorts;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** This machine, at its loopback address. */
+@NullMarked
 enum Loopback implements Host {
     HOST;
 

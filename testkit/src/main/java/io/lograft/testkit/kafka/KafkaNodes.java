@@ -15,11 +15,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Kafka's nodes, each in the place of one of Lograft's: at its addresses, with its directories. */
+@NullMarked
 public final class KafkaNodes implements NodeKind {
     private static final int CONNECT_MS = 1_000;
 
@@ -39,7 +43,7 @@ public final class KafkaNodes implements NodeKind {
 
     @Override
     public void prepare(NodeProcess node, Map<String, String> settings) throws IOException {
-        Files.write(node.configFile(), settings(node, settings.get("quorum.voters")));
+        Files.write(node.configFile(), settings(node, Objects.requireNonNull(settings.get("quorum.voters"))));
         Commands.run(java.command(
                 List.of(),
                 List.of(
@@ -100,7 +104,7 @@ public final class KafkaNodes implements NodeKind {
 
     /** It listens to clients once it has joined the cluster. */
     @Override
-    public String obstacle(NodeProcess node) {
+    public @Nullable String obstacle(NodeProcess node) {
         Address client = node.addresses().client();
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(client.host(), client.port()), CONNECT_MS);

@@ -1,12 +1,10 @@
 package io.lograft.bench.connect;
 
-import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.testkit.Commands;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.kafka.KafkaCluster;
-import io.lograft.testkit.kafka.KafkaJava;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -14,22 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/connect}: alternating rounds with equal worker settings. */
-@Command(
-        name = "bench/connect",
-        mixinStandardHelpOptions = true,
-        showDefaultValues = true,
-        description = "Compare a file pipeline on Lograft and on Kafka.")
-public final class ConnectMain implements Callable<Integer> {
-    @Mixin
-    private Recording results;
+@Command(description = "Compare a file pipeline on Lograft and on Kafka.")
+public final class ConnectCommand extends ReportCommand {
 
     @Option(names = "--file", description = "The lines to copy.")
     private Path file = Path.of("testdata/flights.jsonl");
@@ -46,24 +35,14 @@ public final class ConnectMain implements Callable<Integer> {
     @Option(names = "--set", description = "A property for both workers.")
     private Map<String, String> settings = new TreeMap<>();
 
-    @Option(names = "--dir", description = "A directory to create and delete.")
-    private Path directory = Path.of("bench/target/connect");
-
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new ConnectMain()).execute(args));
-    }
-
     @Override
-    public Integer call() throws Exception {
-        Path distribution = Path.of(System.getProperty("lograft.distribution"));
-        KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster lograft = new LograftCluster(work.path().resolve("lograft"), distribution);
-                LocalCluster kafka = KafkaCluster.start(work.path().resolve("kafka"), 3, java, Map.of())) {
+    protected int run(Path work) throws Exception {
+        try (LograftCluster lograft = new LograftCluster(work.resolve("lograft"), distribution());
+                LocalCluster kafka = KafkaCluster.start(work.resolve("kafka"), 3, kafkaAsShipped(), Map.of())) {
             try (FilePipeline ours = new FilePipeline(
-                            work.path().resolve("on-lograft"), distribution, lograft.bootstrapServers(), settings);
+                            work.resolve("on-lograft"), distribution(), lograft.bootstrapServers(), settings);
                     FilePipeline theirs = new FilePipeline(
-                            work.path().resolve("on-kafka"), distribution, kafka.bootstrapServers(), settings)) {
+                            work.resolve("on-kafka"), distribution(), kafka.bootstrapServers(), settings)) {
                 ours.start(lograft.bootstrapServers());
                 theirs.start(kafka.bootstrapServers());
                 compare(List.of(ours, theirs));
@@ -92,12 +71,12 @@ public final class ConnectMain implements Callable<Integer> {
             }
             results.add("lograft: records/s", rates[0][round]);
             results.add("kafka: records/s", rates[1][round]);
-            print("round " + (round + 1), rates[0][round], rates[1][round]);
+            printRates("round " + (round + 1), rates[0][round], rates[1][round]);
         }
         for (FilePipeline pipeline : pipelines) {
             pipeline.verify();
         }
-        print("median", median(rates[0]), median(rates[1]));
+        printRates("median", median(rates[0]), median(rates[1]));
     }
 
     private static double median(double[] values) {
@@ -105,7 +84,7 @@ public final class ConnectMain implements Callable<Integer> {
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
-    private static void print(String label, double lograft, double kafka) {
+    private static void printRates(String label, double lograft, double kafka) {
         System.out.printf(
                 Locale.ROOT,
                 "%-8s  Lograft %,8.0f  Kafka %,8.0f records/s  ratio %.2f%n",

@@ -1,43 +1,29 @@
 package io.lograft.bench.sql;
 
-import com.google.errorprone.annotations.FormatMethod;
-import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.sql.SqlClient;
 import io.lograft.testkit.Commands;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.kafka.KafkaCluster;
-import io.lograft.testkit.kafka.KafkaJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/sql}: an aggregation in alternating rounds, then the latencies of the warm server on Lograft. */
-@Command(
-        name = "bench/sql",
-        mixinStandardHelpOptions = true,
-        showDefaultValues = true,
-        description = "Compare a SQL aggregation on Lograft and on Kafka, and measure query latency.")
-public final class SqlMain implements Callable<Integer> {
+@Command(description = "Compare a SQL aggregation on Lograft and on Kafka, and measure query latency.")
+public final class SqlCommand extends ReportCommand {
     private static final List<String> SIDES = List.of("on Lograft", "on Kafka");
     private static final int PULLS = 4_000;
     private static final int FIRST_ROWS = 50;
-
-    @Mixin
-    private Recording results;
 
     @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
     private int copies = 300;
@@ -48,26 +34,16 @@ public final class SqlMain implements Callable<Integer> {
     @Option(names = "--warm-up", description = "Rounds per side before measuring.")
     private int warmUp = 1;
 
-    @Option(names = "--dir", description = "A directory to create and delete.")
-    private Path directory = Path.of("bench/target/sql");
-
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new SqlMain()).execute(args));
-    }
-
     @Override
-    public Integer call() throws Exception {
-        Path distribution = Path.of(System.getProperty("lograft.distribution"));
-        KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
+    protected int run(Path work) throws Exception {
         List<String> lines = Files.readAllLines(Path.of("testdata/flights.jsonl"));
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster lograft = new LograftCluster(work.path().resolve("lograft"), distribution);
+        try (LograftCluster lograft = new LograftCluster(work.resolve("lograft"), distribution());
                 LocalCluster kafka = KafkaCluster.start(
-                        work.path().resolve("kafka"), 3, java, Map.of("transaction.max.timeout.ms", "3600000"))) {
-            try (FlightsServer ours = new FlightsServer(
-                            work.path().resolve("on-lograft"), distribution, lograft.bootstrapServers());
-                    FlightsServer theirs = new FlightsServer(
-                            work.path().resolve("on-kafka"), distribution, kafka.bootstrapServers())) {
+                        work.resolve("kafka"), 3, kafkaAsShipped(), Map.of("transaction.max.timeout.ms", "3600000"))) {
+            try (FlightsServer ours =
+                            new FlightsServer(work.resolve("on-lograft"), distribution(), lograft.bootstrapServers());
+                    FlightsServer theirs =
+                            new FlightsServer(work.resolve("on-kafka"), distribution(), kafka.bootstrapServers())) {
                 ours.load(lines, copies);
                 theirs.load(lines, copies);
                 compare(ours, theirs);
@@ -143,10 +119,5 @@ public final class SqlMain implements Callable<Integer> {
 
     private static double percentile(double[] values, double fraction) {
         return Arrays.stream(values).sorted().toArray()[(int) Math.ceil(fraction * values.length) - 1];
-    }
-
-    @FormatMethod
-    private static void print(String format, Object... values) {
-        System.out.println(String.format(Locale.ROOT, format, values));
     }
 }

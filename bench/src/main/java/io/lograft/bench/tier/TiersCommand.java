@@ -1,39 +1,27 @@
 package io.lograft.bench.tier;
 
-import com.google.errorprone.annotations.FormatMethod;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.testkit.kafka.KafkaJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/tiers}: producing, catching up and adding replicas, each in alternating rounds with its baseline. */
-@Command(
-        name = "bench/tiers",
-        mixinStandardHelpOptions = true,
-        showDefaultValues = true,
-        description = "Compare topics with and without tiered storage.")
-public final class TiersMain implements Callable<Integer> {
+@Command(description = "Compare topics with and without tiered storage.")
+public final class TiersCommand extends ReportCommand {
     private enum Cell {
         PRODUCE,
         READ,
         REPLACE
     }
-
-    @Mixin
-    private Recording results;
 
     @Option(names = "--cells", split = ",", description = "What to measure.")
     private List<Cell> cells = List.of(Cell.values());
@@ -53,13 +41,10 @@ public final class TiersMain implements Callable<Integer> {
     @Option(names = "--warm-up", description = "Rounds per side before measuring.")
     private int warmUp = 4;
 
-    @Option(names = "--dir", description = "A directory to create and delete.")
-    private Path directory = Path.of("bench/target/tiers");
-
     @Option(
             names = "--store-dir",
             description =
-                    "The same for the store, on another disk or in memory: its writeback would stall the brokers' syncs.")
+                    "As --directory, for the store, on another disk or in memory: its writeback would stall the brokers' syncs.")
     private Path storeDirectory = Path.of("/dev/shm/lograft-bench-tiers");
 
     @Option(names = "--weed", description = "SeaweedFS's program.")
@@ -73,23 +58,15 @@ public final class TiersMain implements Callable<Integer> {
             description = "Instead, measure the live heap at these numbers of remote segments.")
     private List<Integer> segmentCounts = List.of();
 
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new TiersMain())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(args));
-    }
-
     @Override
-    public Integer call() throws Exception {
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                WorkingDirectory storeWork = WorkingDirectory.make(storeDirectory)) {
+    protected int run(Path work) throws Exception {
+        try (WorkingDirectory storeWork = WorkingDirectory.make(storeDirectory)) {
             if (!segmentCounts.isEmpty()) {
-                measureHeap(work.path(), Files.createDirectory(storeWork.path().resolve("objects")));
+                measureHeap(work, Files.createDirectory(storeWork.path().resolve("objects")));
             } else if (directoryStore) {
-                produceToDirectory(
-                        work.path(), Files.createDirectory(storeWork.path().resolve("objects")));
+                produceToDirectory(work, Files.createDirectory(storeWork.path().resolve("objects")));
             } else {
-                compareRates(work.path(), storeWork.path());
+                compareRates(work, storeWork.path());
             }
         }
         results.save(!segmentCounts.isEmpty() ? "tiers-heap" : directoryStore ? "tiers-directory" : "tiers");
@@ -97,12 +74,8 @@ public final class TiersMain implements Callable<Integer> {
     }
 
     private static LograftCluster start(Path work, Map<String, String> options) throws Exception {
-        LograftCluster cluster = LograftCluster.withHeap(
-                KafkaJava.HEAP_LIMIT,
-                work.resolve("lograft"),
-                Path.of(System.getProperty("lograft.distribution")),
-                null,
-                options);
+        LograftCluster cluster =
+                LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, work.resolve("lograft"), distribution(), null, options);
         BenchTopic.await("the brokers' check of the store", () -> cluster.figure("lograft_remote_problems") == 0);
         return cluster;
     }
@@ -243,10 +216,5 @@ public final class TiersMain implements Callable<Integer> {
 
     private static double requests(LograftCluster cluster, String operation) throws IOException {
         return cluster.figure("lograft_remote_requests_total{operation=\"" + operation + "\"}");
-    }
-
-    @FormatMethod
-    private static void print(String format, Object... values) {
-        System.out.println(String.format(Locale.ROOT, format, values));
     }
 }

@@ -1,8 +1,7 @@
 package io.lograft.bench.queue;
 
-import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.LograftClient;
@@ -16,21 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code bench/queues}: a backlog that is worked off through the kill of leaders, or by many workers. */
-@Command(
-        name = "bench/queues",
-        mixinStandardHelpOptions = true,
-        showDefaultValues = true,
-        description = "Measure a queue on three nodes. bench/compare has its throughput beside Kafka's.")
-public final class QueuesMain implements Callable<Integer> {
+@Command(description = "Measure a queue on three nodes. bench/compare has its throughput beside Kafka's.")
+public final class QueuesCommand extends ReportCommand {
     private static final String TOPIC = "jobs";
     private static final int PARTITIONS = 6;
     private static final int NODES = 3;
@@ -53,9 +45,6 @@ public final class QueuesMain implements Callable<Integer> {
                     "failover: the longest pause of a partition after a kill -9; workers: many workers on 256 MB heaps.")
     private Cell cell = Cell.FAILOVER;
 
-    @Mixin
-    private Recording results;
-
     @Option(names = "--client", description = "grpc or kafka.")
     private Workers.Protocol protocol = Workers.Protocol.GRPC;
 
@@ -75,27 +64,16 @@ public final class QueuesMain implements Callable<Integer> {
             description = "In the cell workers: then freeze all nodes for this many seconds, and time the recovery.")
     private int freezeSeconds;
 
-    @Option(names = "--dir", description = "A directory to create and delete.")
-    private Path directory = Path.of("bench/target/queues");
-
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new QueuesMain())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(args));
-    }
-
     @Override
-    public Integer call() throws Exception {
+    protected int run(Path work) throws Exception {
         boolean kills = cell == Cell.FAILOVER;
-        if (kills && freezeSeconds > 0) {
-            System.err.println("--freeze does not apply to the cell failover; use it with the cell workers");
-            return CommandLine.ExitCode.USAGE;
-        }
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster cluster = LograftCluster.withHeap(
+        require(
+                !kills || freezeSeconds <= 0,
+                "--freeze does not apply to the cell failover; use it with the cell workers");
+        try (LograftCluster cluster = LograftCluster.withHeap(
                         kills ? KafkaJava.HEAP_LIMIT : "-Xmx256m",
-                        work.path().resolve("lograft"),
-                        Path.of(System.getProperty("lograft.distribution")),
+                        work.resolve("lograft"),
+                        distribution(),
                         null,
                         Map.of());
                 LograftClient client = cluster.admin().connect()) {

@@ -2,8 +2,8 @@ package io.lograft.bench.compare;
 
 import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.WorkingDirectory;
-import io.lograft.bench.results.ResultsFile;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -14,9 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,15 +22,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * Many partitions, by one competitor after the other: how long it takes to create them, what three nodes cost when nothing is
  * written, and how long partitions wait when the node is killed that leads a third of them.
  */
-public final class ScaleMain {
+@Command(description = "Measure the creation, idle cost and failover of many partitions.")
+public final class ScaleCommand extends ReportCommand {
     private static final String TOPIC = "scale";
-    private static final String COUNT = "[1-9][0-9]{0,4}";
-    private static final List<String> OPTIONS = List.of("--results", "--kills");
+
     private static final List<Competitor> RESTARTABLE = List.of(Competitor.LOGRAFT, Competitor.LOGRAFT_BASELINE);
     private static final int RECORD_BYTES = 1_024;
     private static final double PER_SECOND = 2_000;
@@ -44,61 +46,54 @@ public final class ScaleMain {
     private static final double MS_PER_SECOND = 1e3;
     private static final double NS_PER_SECOND = 1e9;
 
-    private final int partitions;
-    private final int kills;
+    @Parameters(
+            index = "0",
+            paramLabel = "PARTITIONS",
+            description = "From 1 to 99999.",
+            showDefaultValue = Visibility.NEVER)
+    private int partitions;
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "COMPETITOR",
+            description = "One of ${COMPLETION-CANDIDATES}. A repeated one gets another round.")
+    private List<Competitor> competitors;
+
+    @Option(
+            names = "--kills",
+            description = "Above 1, preferred leaders are elected before each kill; only the first gap is saved.")
+    private int kills = 1;
+
     private final Clock clock = new SystemClock();
     private final PrintStream out = System.out;
     private final Map<Competitor, List<Map<Figure, Double>>> rounds = new EnumMap<>(Competitor.class);
     private final Map<Competitor, List<String>> voided = new EnumMap<>(Competitor.class);
-
-    private ScaleMain(int partitions, int kills) {
-        this.partitions = partitions;
-        this.kills = kills;
-    }
 
     /** The name under which a run with this many partitions is saved. */
     private static String cell(int partitions) {
         return "scale-" + partitions;
     }
 
-    public static void main(String[] arguments) throws Exception {
-        Map<String, String> options = new HashMap<>();
-        int first = 0;
-        while (first + 1 < arguments.length && OPTIONS.contains(arguments[first])) {
-            options.put(arguments[first], arguments[first + 1]);
-            first += 2;
-        }
-        String kills = options.getOrDefault("--kills", "1");
-        if (arguments.length < first + 2 || !arguments[first].matches(COUNT) || !kills.matches(COUNT)) {
-            System.err.println(
-                    "usage: bench/scale [--results FILE.json] [--kills N] PARTITIONS COMPETITOR...; for instance 10000"
-                            + " lograft kafka. A repeated competitor gets another round."
-                            + " With N above 1, preferred leaders are elected before each of N kills; only the first gap is saved.");
-            System.exit(2);
-        }
-        List<Competitor> competitors =
-                Arrays.stream(arguments).skip(first + 1L).map(Competitor::of).toList();
-        ScaleMain scale = new ScaleMain(Integer.parseInt(arguments[first]), Integer.parseInt(kills));
-        if (scale.kills > 1 && !RESTARTABLE.containsAll(competitors)) {
-            System.err.println(
-                    "bench/scale: --kills " + kills + " cannot run " + competitors + "; use only " + RESTARTABLE);
-            System.exit(2);
-        }
-        ResultsFile results = new ResultsFile(
-                options.containsKey("--results") ? Path.of(options.get("--results")) : ResultsFile.scratch());
-        String command = "bench/scale " + String.join(" ", arguments);
-        scale.out.println(
-                "| " + scale.partitions + " partitions × 3 | created, s | idle CPU of all nodes, cores | RSS MiB"
-                        + " | longest gap after kill -9, s |");
-        scale.out.println("|---|---|---|---|---|");
+    @Override
+    protected int run(Path work) throws Exception {
+        require(partitions >= 1 && partitions <= 99_999, "PARTITIONS must be from 1 to 99999, was " + partitions);
+        require(kills >= 1, "--kills must be at least 1, was " + kills);
+        require(
+                kills == 1 || RESTARTABLE.containsAll(competitors),
+                "--kills " + kills + " cannot run " + competitors + "; use only " + RESTARTABLE);
+        out.println(
+                "| " + partitions
+                        + " partitions × 3 | created, s | idle CPU of all nodes, cores | RSS MiB | longest gap after kill -9, s |");
+        out.println("|---|---|---|---|---|");
         for (Competitor competitor : competitors) {
-            scale.run(competitor);
-            results.save(cell(scale.partitions), Summary.run(command, scale.summaries(competitors)));
+            measure(competitor, work);
+            results.save(cell(partitions), Summary.run(results.command(), summaries()));
         }
-        scale.out.println("\nresults: " + results.path());
+        return 0;
     }
 
-    private List<Summary> summaries(List<Competitor> competitors) {
+    private List<Summary> summaries() {
         return competitors.stream()
                 .distinct()
                 .map(competitor -> new Summary(
@@ -111,13 +106,10 @@ public final class ScaleMain {
                 .toList();
     }
 
-    private void run(Competitor competitor) throws Exception {
-        try (WorkingDirectory directory = WorkingDirectory.make(Path.of("/var/tmp/lograft-scale"));
-                Clusters clusters = new Clusters(
-                        directory.path(),
-                        Path.of(System.getProperty("lograft.distribution")),
-                        Path.of(System.getProperty("lograft.kafka")),
-                        null)) {
+    private void measure(Competitor competitor, Path work) throws Exception {
+        try (WorkingDirectory directory = WorkingDirectory.make(work.resolve("clusters"));
+                Clusters clusters = new Clusters(directory.path(), null)) {
+
             Contestant contestant = clusters.contestant(competitor);
             double created = create(contestant);
             if (kills > 1) {

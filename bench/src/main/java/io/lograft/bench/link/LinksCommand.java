@@ -1,9 +1,8 @@
 package io.lograft.bench.link;
 
-import com.google.errorprone.annotations.FormatMethod;
+import io.lograft.bench.ReportCommand;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
-import io.lograft.bench.results.Recording;
 import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.testkit.Commands;
 import io.lograft.testkit.cluster.LocalCluster;
@@ -13,9 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -25,27 +22,18 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/links}: a link and MirrorMaker 2 copy one topic from Kafka to Lograft in alternating rounds. Also lag and promotion. */
-@Command(
-        name = "bench/links",
-        mixinStandardHelpOptions = true,
-        showDefaultValues = true,
-        description = "Compare a cluster link with MirrorMaker 2, and measure its lag and promotion.")
-public final class LinksMain implements Callable<Integer> {
+@Command(description = "Compare a cluster link with MirrorMaker 2, and measure its lag and promotion.")
+public final class LinksCommand extends ReportCommand {
     private static final List<String> SIDES = List.of("link", "MirrorMaker 2");
     private static final int PARTITIONS = 6;
     private static final int MANY_PARTITIONS = 1_000;
     private static final int RATE = 10_000;
     private static final int LAG_WARM_UP_SECONDS = 140;
     private static final int LAG_SECONDS = 60;
-
-    @Mixin
-    private Recording results;
 
     @Option(names = "--mib", description = "The size of the topic to copy.")
     private int mib = 1_024;
@@ -56,33 +44,24 @@ public final class LinksMain implements Callable<Integer> {
     @Option(names = "--warm-up", description = "Rounds per side before measuring.")
     private int warmUp = 3;
 
-    @Option(names = "--dir", description = "A directory to create and delete.")
-    private Path directory = Path.of("bench/target/links");
-
     @Option(
             names = "--source-dir",
             description =
-                    "The same for Kafka, on another disk or in memory: its writeback would stall the target's syncs. Needs 10 GiB.")
+                    "As --directory, for Kafka, on another disk or in memory: its writeback would stall the target's syncs. Needs 10 GiB.")
     private Path sourceDirectory = Path.of("/dev/shm/lograft-bench-links");
 
     private record Round(double mibPerSecond, double cpuSecondsPerGib) {}
 
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new LinksMain()).execute(args));
-    }
-
     @Override
-    public Integer call() throws Exception {
-        Path distribution = Path.of(System.getProperty("lograft.distribution"));
-        KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
-        try (WorkingDirectory work = WorkingDirectory.make(directory);
-                WorkingDirectory sourceWork = WorkingDirectory.make(sourceDirectory);
+    protected int run(Path work) throws Exception {
+        try (WorkingDirectory sourceWork = WorkingDirectory.make(sourceDirectory);
                 LograftCluster lograft = LograftCluster.withHeap(
-                        KafkaJava.HEAP_LIMIT, work.path().resolve("lograft"), distribution, null, Map.of());
-                LocalCluster kafka = KafkaCluster.start(sourceWork.path().resolve("kafka"), 3, java, Map.of())) {
+                        KafkaJava.HEAP_LIMIT, work.resolve("lograft"), distribution(), null, Map.of());
+                LocalCluster kafka =
+                        KafkaCluster.start(sourceWork.path().resolve("kafka"), 3, kafkaAsShipped(), Map.of())) {
             try (LinkedClusters clusters = new LinkedClusters(kafka, lograft)) {
                 try (MirrorMaker mirrorMaker =
-                        new MirrorMaker(work.path().resolve("worker.log"), distribution, lograft.bootstrapServers())) {
+                        new MirrorMaker(work.resolve("worker.log"), distribution(), lograft.bootstrapServers())) {
                     compare(clusters, mirrorMaker);
                 }
                 lag(clusters);
@@ -211,10 +190,5 @@ public final class LinksMain implements Callable<Integer> {
         double seconds = (System.nanoTime() - startedNs) / 1e9;
         results.add("promotion, s", seconds);
         print("promotion of %,d partitions: %.1f s", MANY_PARTITIONS, seconds);
-    }
-
-    @FormatMethod
-    private static void print(String format, Object... values) {
-        System.out.println(String.format(Locale.ROOT, format, values));
     }
 }

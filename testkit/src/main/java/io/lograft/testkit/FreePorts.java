@@ -19,7 +19,6 @@ public final class FreePorts {
     /** The distance between the first ports of two nodes, as in {@code lograft up}. */
     public static final int PER_NODE = 10;
 
-    private static final String HOST = "127.0.0.1";
     private static final int FIRST = 11_000;
     private static final int END = 31_000;
     private static final int BLOCK = 500;
@@ -47,7 +46,7 @@ public final class FreePorts {
     public static boolean isFree(int port) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(HOST, port));
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
         } catch (IOException taken) {
             return false;
@@ -75,7 +74,7 @@ public final class FreePorts {
         IOException last = null;
         for (int block = FIRST; block < END; block += BLOCK) {
             try {
-                return new ServerSocket(block, 1, InetAddress.getByName(HOST));
+                return new ServerSocket(block, 1, InetAddress.getLoopbackAddress());
             } catch (IOException reserved) {
                 last = reserved;
             }

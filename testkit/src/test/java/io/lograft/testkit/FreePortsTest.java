@@ -25,7 +25,7 @@ final class FreePortsTest {
 
     @Test
     void aPortInUseIsSkippedWhenTheBlockIsReused() throws IOException {
-        try (ServerSocket taken = new ServerSocket(FreePorts.one(), 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(FreePorts.one(), 1, InetAddress.getLoopbackAddress())) {
             assertFalse(wholeBlock().contains(taken.getLocalPort()));
         }
     }

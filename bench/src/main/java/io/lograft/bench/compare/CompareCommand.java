@@ -12,11 +12,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -95,13 +93,14 @@ public final class CompareCommand extends ReportCommand {
         if (chosenCells.stream().anyMatch(Cell::hasDiskLimit)) {
             DiskLimit.requireFio();
         }
-        Map<Boolean, List<Cell>> cells =
-                chosenCells.stream().collect(Collectors.partitioningBy(cell -> cell == Cell.RSS));
-        List<Cell> failed = runAll(cells.get(false), pace, work);
+
+        List<Cell> failed =
+                runAll(chosenCells.stream().filter(cell -> cell != Cell.RSS).toList(), pace, work);
         // RSS depends on all earlier load, so it gets new clusters. It is a sample, which needs no long rounds.
 
         Pace shorter = new Pace(pace.rounds(), pace.warmUpMs() / 2, pace.extensionMs() / 2, pace.roundMs() / 3);
-        failed.addAll(runAll(cells.get(true), shorter, work));
+        failed.addAll(
+                runAll(chosenCells.stream().filter(cell -> cell == Cell.RSS).toList(), shorter, work));
         if (!failed.isEmpty()) {
             throw new IOException("the cells " + failed + " failed, see above; the others are saved");
         }

@@ -149,6 +149,8 @@ final class DocumentsTest {
         Set<String> unknown = named(SETTING, ABOUT_KAFKA).stream()
                 // Metrics have a test of their own.
                 .filter(name -> !FILE.matcher(name).matches() && !name.startsWith("lograft."))
+                // These are Java packages, which JavaApiTest checks.
+                .filter(name -> !name.startsWith("io.lograft."))
                 .map(name -> name.replaceFirst("=.*", ""))
                 .filter(name -> !known.contains(name) && !name.startsWith("header."))
                 .collect(Collectors.toCollection(TreeSet::new));

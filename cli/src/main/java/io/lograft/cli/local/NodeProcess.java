@@ -26,9 +26,9 @@ public final class NodeProcess {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** Each exec keeps the process id. Benchmarks keep the nodes in their own session, because Linux schedules by session. */
+    /** Each exec keeps the process id. */
     private static final String DETACH = "trap '' HUP INT QUIT; "
-            + "if [ -z \"$lograft_same_session\" ] && command -v setsid >/dev/null; then"
+            + "if command -v setsid >/dev/null; then"
             + " exec setsid \"$0\" \"$@\"; fi; exec \"$0\" \"$@\"";
 
     /** There nodes are started through {@code cmd.exe}, whose child the node's JVM is, and end without being asked. */

@@ -22,7 +22,7 @@ final class CommittedReader {
     private final ConsumerCore consumer;
     private final TopicId topic;
     private final Map<Integer, Long> positions = new TreeMap<>();
-    private final long[] generations = new long[TransactionSimulation.PARTITIONS];
+    private final long[] generations = new long[TransactionWorkload.PARTITIONS];
 
     CommittedReader(SimulatedClient client, TransactionHistory history, TopicId topic) {
         this.history = history;

@@ -8,9 +8,7 @@ import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.session.SessionSettings;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
@@ -29,9 +27,8 @@ final class FaultInjector {
     private final LongConsumer silence;
     private final SimScheduler scheduler;
     private final SimNetwork network;
-    private final Map<Fault.Kind, Integer> done = new EnumMap<>(Fault.Kind.class);
+
     private boolean over;
-    private int losses;
 
     FaultInjector(
             SimulatedCluster cluster,
@@ -51,16 +48,6 @@ final class FaultInjector {
     void start(List<Fault> faults) {
         faults.forEach(fault -> scheduler.schedule(fault.atMs(), "fault", () -> inject(fault)));
         supervise();
-    }
-
-    /** How many of each kind came about. */
-    Map<Fault.Kind, Integer> done() {
-        return done;
-    }
-
-    /** Disks that were replaced by empty ones, and replicas whose files were gone. */
-    int losses() {
-        return losses;
     }
 
     /** No more faults, and everything works again. */
@@ -127,7 +114,7 @@ final class FaultInjector {
             case ESTRANGE -> estrange(node, rng);
         };
         if (came) {
-            done.merge(fault.kind(), 1, Integer::sum);
+            cluster.countFault(fault.kind());
         }
     }
 
@@ -160,7 +147,7 @@ final class FaultInjector {
     private void restartEmpty(SimulatedNode node, long afterMs, SimRng rng) {
         restart(node, afterMs, () -> {
             if (canSpare(node)) {
-                losses++;
+                cluster.countLoss();
                 scheduler.note(node.node() + " gets an empty disk");
                 node.disk().replace(rng);
             }
@@ -466,8 +453,8 @@ final class FaultInjector {
         }
         node.kill();
         restart(node, fault.forMs(), () -> {
-            if (canSpare(node)) {
-                losses += node.disk().loseReplica(rng) ? 1 : 0;
+            if (canSpare(node) && node.disk().loseReplica(rng)) {
+                cluster.countLoss();
             }
         });
         return true;

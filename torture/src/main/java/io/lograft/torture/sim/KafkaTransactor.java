@@ -51,7 +51,7 @@ final class KafkaTransactor {
     private void begin(TransactionHistory.Attempt attempt) {
         if (rng.chance(40)) {
             int added = anyPartition();
-            int omitted = (added + 1) % TransactionSimulation.PARTITIONS;
+            int omitted = (added + 1) % TransactionWorkload.PARTITIONS;
             producer.write(List.of(batch(attempt, added)), () -> producer.writeWithoutAdding(batch(attempt, omitted)));
         } else {
             write(attempt);
@@ -89,7 +89,7 @@ final class KafkaTransactor {
     }
 
     private int anyPartition() {
-        return rng.nextInt(TransactionSimulation.PARTITIONS);
+        return rng.nextInt(TransactionWorkload.PARTITIONS);
     }
 
     private Write batch(TransactionHistory.Attempt attempt, int partition) {

@@ -157,7 +157,7 @@ final class LinkInvariants {
 
     private boolean mayLack(LogLedger ledger, LogLedger.Entry entry) {
         return entry.offset() < ledger.start()
-                || (TransactionSimulation.isCompacted(cluster.profile()) && ledger.isObsolete(entry));
+                || (TransactionWorkload.isCompacted(cluster.profile()) && ledger.isObsolete(entry));
     }
 
     /** Reads every replica of a healed cluster with read_committed. It must have what {@code expected} has, up to its own stable offset. */
@@ -229,7 +229,6 @@ final class LinkInvariants {
     }
 
     SimFailure violated(String invariant, String what) {
-        cluster.describe();
-        return cluster.scheduler().failure(invariant + " violated: " + what, null);
+        return cluster.violated(invariant, what);
     }
 }

@@ -57,7 +57,7 @@ final class QueueStubLoad {
 
         Stream() {
             link.send(ReceiveRequest.newBuilder()
-                    .setStart(QueueSimulation.START)
+                    .setStart(QueueWorkload.START)
                     .setCredit(1 + rng.nextInt(20))
                     .build());
         }

@@ -38,7 +38,7 @@ final class QueueWorkerLoad {
 
     private QueueReceiver connect() {
         QueueReceiver fresh = new QueueReceiver(
-                QueueSimulation.START,
+                QueueWorkload.START,
                 1 + rng.nextInt(rng.chance(500) ? 4 : 60),
                 rng.between(0, 2_000),
                 client.net(),

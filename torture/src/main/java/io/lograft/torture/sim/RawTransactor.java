@@ -45,7 +45,7 @@ final class RawTransactor {
     /** Kafka's transaction version 1, which is safe only without late requests. */
     private final boolean keepsEpoch;
 
-    private final int[] sequences = new int[TransactionSimulation.PARTITIONS];
+    private final int[] sequences = new int[TransactionWorkload.PARTITIONS];
     /** Plain commits of which a copy may arrive at any time. */
     private final Set<Long> strayOffsets = new HashSet<>();
 

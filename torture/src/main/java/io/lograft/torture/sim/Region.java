@@ -7,7 +7,6 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.BatchBuilder;
@@ -41,7 +40,6 @@ import io.lograft.proto.v1.PromoteLinkResponse;
 import io.lograft.proto.v1.TopicPartitions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,9 +51,8 @@ import org.jspecify.annotations.NullMarked;
 /** A linked or tiered cluster, with its administrator and an application that writes plain records and commits offsets. */
 @NullMarked
 final class Region {
-    static final int PARTITIONS = TransactionSimulation.PARTITIONS;
+    static final int PARTITIONS = TransactionWorkload.PARTITIONS;
     private static final String LINK = "link";
-    private static final long WAIT_MS = 120_000;
 
     private final SimulatedCluster cluster;
     private final SimScheduler scheduler;
@@ -116,7 +113,7 @@ final class Region {
 
     void createTopic(Map<String, String> settings) {
         Map<String, String> configs = new TreeMap<>(Map.of("segment.ms", "700"));
-        configs.putAll((TransactionSimulation.isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile())
+        configs.putAll((TransactionWorkload.isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile())
                 .topicConfigs());
         configs.putAll(settings);
         call(
@@ -201,11 +198,7 @@ final class Region {
         SimulatedClient operator = new SimulatedClient(cluster, (char) writer + "-operator");
         ElectLeadersRequest request =
                 ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
-        List<ElectLeadersResponse> response = new ArrayList<>();
-        operator.loop()
-                .execute(() -> new RetryingCalls(cluster, operator)
-                        .call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, response::add));
-        scheduler.runUntil("the loss is accepted", () -> !response.isEmpty(), WAIT_MS);
+        new RetryingCalls(cluster, operator).await(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError);
     }
 
     void inject(List<Fault> faults) {
@@ -298,44 +291,16 @@ final class Region {
     }
 
     <Q, P> P call(CallType<Q, P> type, Q request, Function<P, Error> error) {
-        List<P> response = new ArrayList<>();
-        client.loop().execute(() -> calls.call(type, request, error, response::add));
-        scheduler.runUntil(type.name() + " is answered", () -> !response.isEmpty(), WAIT_MS);
-        return response.get(0);
+        return calls.await(type, request, error);
     }
 
     void await(String invariant, BooleanSupplier condition) {
-        long deadlineMs = scheduler.nowMs() + WAIT_MS;
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nowMs() > deadlineMs) {
-                throw invariants.violated(
-                        invariant,
-                        "not within " + WAIT_MS + " ms; the topic ends at " + ends() + " and has " + mirror());
-            }
-            scheduler.runFor(100);
-        }
+        cluster.await(invariant, condition, () -> "the topic ends at " + ends() + " and has " + mirror());
     }
 
     /** Committed batches are the copied ones. */
-    Coverage coverage(long events) {
-        Map<Fault.Kind, Integer> done = new EnumMap<>(Fault.Kind.class);
-        injectors.forEach(injector -> injector.done().forEach((kind, count) -> done.merge(kind, count, Integer::sum)));
-        long leaderEpochs = cluster.newestImage().topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .mapToLong(PartitionImage::leaderEpoch)
-                .sum();
-        return new Coverage(
-                events,
-                done,
-                invariants.copiedBatches(),
-                acknowledged,
-                0,
-                invariants.readRecords(),
-                leaderEpochs,
-                cluster.nodes().stream().mapToLong(SimulatedNode::truncations).sum(),
-                0,
-                0,
-                0,
-                cluster.quorum().snapshots());
+    Coverage coverage() {
+        return Coverage.ofWorkload(
+                invariants.copiedBatches(), acknowledged, 0, invariants.readRecords(), cluster.leaderEpochs(), 0);
     }
 }

@@ -65,6 +65,14 @@ final class RetryingCalls {
                 () -> retry(() -> call(type, request, error, then)));
     }
 
+    /** Runs the simulation until the call has its response. */
+    <Q, P> P await(CallType<Q, P> type, Q request, Function<P, Error> error) {
+        List<P> response = new ArrayList<>();
+        client.loop().execute(() -> call(type, request, error, response::add));
+        cluster.scheduler().runUntil(type.name() + " is answered", () -> !response.isEmpty(), Simulation.WAIT_MS);
+        return response.get(0);
+    }
+
     void produce(String transactionalId, TopicIdPartition id, ByteString batch, Consumer<ErrorCode> then) {
         PartitionImage partition = cluster.newestImage().partition(id);
         Runnable again = () -> produce(transactionalId, id, batch, then);

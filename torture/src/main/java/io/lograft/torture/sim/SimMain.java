@@ -5,17 +5,19 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -58,25 +60,6 @@ public final class SimMain implements Callable<Integer> {
             description = "Inject only these faults of the plan, numbered from 1. Requires a single seed.")
     private List<Integer> places;
 
-    @Option(names = "--transactions", description = "Run the transactional workload and check its invariants.")
-    private boolean transactions;
-
-    @Option(
-            names = "--kafka",
-            description = "Use clients of Kafka's protocol; with --transactions, of transaction version 1.")
-    private boolean kafka;
-
-    @Option(names = "--links", description = "Run two linked clusters and check the rules of cluster links.")
-    private boolean links;
-
-    @Option(
-            names = "--tiered",
-            description = "Run a cluster with a faulty object store and check the rules of tiered storage.")
-    private boolean tiered;
-
-    @Option(names = "--queues", description = "Run the workers of a queue and check its rules.")
-    private boolean queues;
-
     @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
 
@@ -114,6 +97,7 @@ public final class SimMain implements Callable<Integer> {
     private CommandSpec spec;
 
     private final boolean planted;
+    private Simulation simulation;
 
     private SimMain(boolean planted) {
         this.planted = planted;
@@ -125,12 +109,42 @@ public final class SimMain implements Callable<Integer> {
 
     /** Runs the command; its exit code. */
     static int run(String... args) {
-        return new CommandLine(new SimMain(false)).execute(args);
+        return commandLine(false).execute(args);
     }
 
     /** Runs on the classes of the calling class loader, and plants nothing: {@code --canary} only selects the workload. */
     public static int runPlanted(String[] args, PrintWriter out, PrintWriter err) {
-        return new CommandLine(new SimMain(true)).setOut(out).setErr(err).execute(args);
+        return commandLine(true).setOut(out).setErr(err).execute(args);
+    }
+
+    private static CommandLine commandLine(boolean planted) {
+        CommandLine line = new CommandLine(new SimMain(planted));
+        for (Simulation one : Simulation.ALL) {
+            if (one.options().size() == 1) {
+                line.getCommandSpec()
+                        .addOption(OptionSpec.builder(one.options().get(0))
+                                .description(one.help())
+                                .build());
+            }
+        }
+        return line;
+    }
+
+    /** The workload that the options and the canary's name select together. */
+    private Simulation selected() {
+        Set<String> given = Simulation.ALL.stream()
+                .flatMap(one -> one.options().stream())
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (canary != null) {
+            given.addAll(Simulation.ofCanary(canary).options());
+        }
+        return Simulation.ALL.stream()
+                .filter(one -> given.equals(Set.copyOf(one.options())))
+                .findFirst()
+                .orElseThrow(() -> new ParameterException(
+                        spec.commandLine(),
+                        String.join(" and ", given) + " select different workloads; give one of them"));
     }
 
     @Override
@@ -151,23 +165,8 @@ public final class SimMain implements Callable<Integer> {
                     spec.commandLine(),
                     "--seeds must be A..B with 0 <= A <= B, was '" + seeds + "'; for example 1..100");
         }
-        links |= canary != null && canary.startsWith("link-");
-        tiered |= canary != null && canary.startsWith("tier-");
-        queues |= canary != null && canary.startsWith("queue-");
-        if (queues && (tiered || links || kafka || transactions)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--queues has its own workload; leave out --tiered, --links, --kafka and --transactions");
-        }
-        if (tiered && (links || kafka || transactions)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--tiered has its own workload; leave out --links, --kafka and --transactions");
-        }
-        if (links && (kafka || transactions)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--links has its own workload; leave out --kafka and --transactions");
-        }
-        if (places != null && (range.first() != range.last() || !areIn(plan(range.first())))) {
+        simulation = selected();
+        if (places != null && (range.first() != range.last() || !areIn(simulation.plan(range.first())))) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--faults must name places in the plan of a single seed, was " + places + " for " + seeds);
@@ -176,8 +175,7 @@ public final class SimMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--faults and --no-faults contradict each other; give one of them");
         }
-        kafka |= canary != null && canary.startsWith("kafka-");
-        transactions |= canary != null && canary.matches("(kafka-)?transaction-.*");
+
         if (canary != null && !planted) {
             return new CanaryLoader(new CanaryCompiler(sourceTree()).compile(namedCanary(canary)))
                     .run(
@@ -270,11 +268,11 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private SimReport.Finding run(long seed) {
-        List<Fault> plan = plan(seed);
+        List<Fault> plan = simulation.plan(seed);
         List<Fault> faults = noFaults ? List.of() : chosen(plan);
-        Simulation.Outcome outcome = simulate(seed, faults, trace ? System.out::println : null);
+        Simulation.Outcome outcome = simulation.run(seed, faults, trace ? System.out::println : null);
         if (twice) {
-            Simulation.Outcome again = simulate(seed, faults, null);
+            Simulation.Outcome again = simulation.run(seed, faults, null);
             if (again.digest() != outcome.digest()) {
                 outcome = new Simulation.Outcome(
                         seed,
@@ -291,39 +289,11 @@ public final class SimMain implements Callable<Integer> {
                 && !outcome.violation().invariant().equals("Determinism");
         List<Fault> fewest = shrinks
                 ? Shrinker.shrink(
-                        fewer -> simulate(seed, fewer, null),
+                        fewer -> simulation.run(seed, fewer, null),
                         faults,
                         outcome.violation().invariant())
                 : faults;
         return new SimReport.Finding(outcome, fewest, again(seed, plan, fewest));
-    }
-
-    private List<Fault> plan(long seed) {
-        if (links) {
-            return LinkSimulation.plan(seed);
-        }
-        if (tiered) {
-            return TierSimulation.plan(seed);
-        }
-        if (queues) {
-            return QueueSimulation.plan(seed);
-        }
-        return transactions ? TransactionSimulation.plan(seed) : Simulation.plan(seed);
-    }
-
-    private Simulation.Outcome simulate(long seed, List<Fault> faults, Consumer<String> events) {
-        if (links) {
-            return LinkSimulation.run(seed, faults, events);
-        }
-        if (tiered) {
-            return TierSimulation.run(seed, faults, events);
-        }
-        if (queues) {
-            return QueueSimulation.run(seed, faults, events);
-        }
-        return transactions
-                ? TransactionSimulation.run(seed, faults, events, kafka)
-                : Simulation.run(seed, faults, events, kafka);
     }
 
     private List<Fault> chosen(List<Fault> plan) {
@@ -345,9 +315,7 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private String again(long seed, List<Fault> plan, List<Fault> faults) {
-        return (links ? "--links " : "") + (tiered ? "--tiered " : "") + (queues ? "--queues " : "")
-                + (kafka ? "--kafka " : "")
-                + (transactions ? "--transactions " : "")
+        return simulation.options().stream().map(option -> option + " ").collect(Collectors.joining())
                 + "--seeds " + seed + choosing(faults, plan)
                 + (canary == null ? " --trace" : " --canary " + canary + " --trace");
     }

@@ -3,6 +3,7 @@ package io.lograft.torture.sim;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.lograft.base.Address;
+import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
@@ -16,7 +17,11 @@ import io.lograft.metadata.session.SessionSettings;
 import io.lograft.metadata.sim.SimLogFaults;
 import io.lograft.metadata.sim.SimMetadataQuorum;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Nodes, their quorum and the network between them. */
@@ -30,6 +35,8 @@ final class SimulatedCluster {
     private final QuorumVoters voters;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimNode> clients = new ArrayList<>();
+    private final Map<Fault.Kind, Integer> faults = new EnumMap<>(Fault.Kind.class);
+    private int losses;
     private ClusterImage newest = ClusterImage.EMPTY;
     private boolean sourceUpgraded;
 
@@ -229,6 +236,56 @@ final class SimulatedCluster {
     private static boolean isWhole(PartitionImage partition) {
         return partition.hasLeader()
                 && partition.isr().size() == partition.replicas().size();
+    }
+
+    /** Runs until the condition holds, which is checked every 100 ms. If that takes too long, the invariant is violated. */
+    void await(String invariant, BooleanSupplier condition, Supplier<String> state) {
+        long deadlineMs = scheduler.nowMs() + Simulation.WAIT_MS;
+        while (!condition.getAsBoolean()) {
+            if (scheduler.nowMs() > deadlineMs) {
+                throw violated(invariant, "not within " + Simulation.WAIT_MS + " ms; " + state.get());
+            }
+            scheduler.runFor(100);
+        }
+    }
+
+    SimFailure violated(String invariant, String what) {
+        describe();
+        return scheduler.failure(invariant + " violated: " + what, null);
+    }
+
+    void countFault(Fault.Kind kind) {
+        faults.merge(kind, 1, Integer::sum);
+    }
+
+    /** A disk was replaced by an empty one, or the files of a replica were removed. */
+    void countLoss() {
+        losses++;
+    }
+
+    /** The leader changes of the partitions that exist now. */
+    long leaderEpochs() {
+        return newestImage().topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .mapToLong(PartitionImage::leaderEpoch)
+                .sum();
+    }
+
+    /** What the nodes have been through. */
+    Coverage coverage() {
+        return new Coverage(
+                0,
+                faults,
+                0,
+                0,
+                0,
+                0,
+                0,
+                nodes.stream().mapToLong(SimulatedNode::truncations).sum(),
+                losses + nodes.stream().mapToLong(node -> node.disk().lossy()).sum(),
+                0,
+                nodes.stream().mapToLong(node -> node.disk().duplicates()).sum(),
+                quorum.snapshots());
     }
 
     /** Where everybody stands, into the text of a failure. */

@@ -276,7 +276,7 @@ final class SimulatedNode {
 
     /** The features of a real broker, in its order, on simulated connections and stores. */
     private List<Feature> features(BrokerPlatform platform) {
-        boolean oldSource = LinkSimulation.hasOldSource(node.seed()) && !cluster.isSourceUpgraded();
+        boolean oldSource = LinkWorkload.hasOldSource(node.seed()) && !cluster.isSourceUpgraded();
         Source.Factory sources = (bootstrap, properties) -> new KafkaSource(
                 new SimulatedWire(platform.nets().clients(), platform.loops().background(), oldSource), bootstrap);
         Executor workers =

@@ -2,28 +2,90 @@ package io.lograft.torture.sim;
 
 import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimScheduler;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** One run of one seed: a cluster under load, faults, then health, and everything must be there. */
-final class Simulation {
-    /** Simulated time under load and faults. */
-    static final long FAULTY_MS = 60_000;
-
+/**
+ * The table of workloads, and the driver that runs a seed of any of them.
+ *
+ * @param options the options of {@code torture/sim} that select the workload
+ * @param canaryPrefix how the names of its canaries begin
+ * @param help describes its option; empty unless it has exactly one
+ * @param planner returns the faults of a seed
+ */
+@NullMarked
+record Simulation(
+        List<String> options,
+        String canaryPrefix,
+        String help,
+        LongFunction<List<Fault>> planner,
+        BiFunction<SimScheduler, List<Fault>, Script> workload) {
     static final int NODES = 3;
-    private static final long START_MS = 120_000;
-    private static final long HEAL_MS = 120_000;
-    private static final long SETTLE_MS = 1_000;
 
-    private final SimScheduler scheduler;
-    private final SimulatedCluster cluster;
-    private final Invariants invariants;
-    private final GroupInvariants groups;
-    private final Workload workload;
-    private final FaultInjector injector;
+    /** The longest simulated time that a workload waits for anything. */
+    static final long WAIT_MS = 120_000;
 
-    /** Null without Kafka clients. */
-    private final KafkaHosts kafkaHosts;
+    static final Simulation PLAIN = new Simulation(
+            List.of(),
+            "",
+            "",
+            RecordWorkload::plan,
+            (scheduler, faults) -> new RecordWorkload(new SimulatedCluster(scheduler, false), faults, false));
+    static final Simulation KAFKA = new Simulation(
+            List.of("--kafka"),
+            "kafka-",
+            "Use clients of Kafka's protocol; with --transactions, of transaction version 1.",
+            RecordWorkload::plan,
+            (scheduler, faults) -> new RecordWorkload(new SimulatedCluster(scheduler, true), faults, true));
+    static final List<Simulation> ALL = List.of(
+            PLAIN,
+            KAFKA,
+            new Simulation(
+                    List.of("--transactions"),
+                    "transaction-",
+                    "Run the transactional workload and check its invariants.",
+                    TransactionWorkload::plan,
+                    (scheduler, faults) -> new TransactionWorkload(scheduler, faults, false)),
+            new Simulation(
+                    List.of("--kafka", "--transactions"),
+                    "kafka-transaction-",
+                    "",
+                    TransactionWorkload::plan,
+                    (scheduler, faults) -> new TransactionWorkload(scheduler, faults, true)),
+            new Simulation(
+                    List.of("--links"),
+                    "link-",
+                    "Run two linked clusters and check the rules of cluster links.",
+                    LinkWorkload::plan,
+                    LinkWorkload::new),
+            new Simulation(
+                    List.of("--tiered"),
+                    "tier-",
+                    "Run a cluster with a faulty object store and check the rules of tiered storage.",
+                    TierWorkload::plan,
+                    TierWorkload::new),
+            new Simulation(
+                    List.of("--queues"),
+                    "queue-",
+                    "Run the workers of a queue and check its rules.",
+                    QueueWorkload::plan,
+                    QueueWorkload::new));
+
+    /** What a workload does in one seed. */
+    interface Script {
+        /** Throws {@link SimFailure} at the first violation. */
+        void run();
+
+        List<SimulatedCluster> clusters();
+
+        /** The counts that only the workload knows. The driver adds those of the clusters. */
+        Coverage coverage();
+    }
 
     /**
      * How a run ended.
@@ -31,7 +93,11 @@ final class Simulation {
      * @param digest of all events
      * @param violation null if all held
      */
-    record Outcome(long seed, Coverage coverage, long digest, Violation violation) {}
+    record Outcome(
+            long seed,
+            Coverage coverage,
+            long digest,
+            @Nullable Violation violation) {}
 
     /**
      * What did not hold.
@@ -43,7 +109,7 @@ final class Simulation {
         private static final int FRAMES = 12;
 
         static Violation of(SimFailure failure) {
-            String text = failure.getMessage();
+            String text = String.valueOf(failure.getMessage());
             int end = text.indexOf(" violated");
             String invariant = end > 0 ? text.substring(text.lastIndexOf(' ', end - 1) + 1, end) : "Failure";
             if (text.startsWith("not so within")) {
@@ -66,110 +132,44 @@ final class Simulation {
         }
     }
 
-    private Simulation(long seed, Consumer<String> trace, boolean kafka) {
-        scheduler = new SimScheduler(seed);
-        if (trace != null) {
-            scheduler.traceTo(trace);
-        }
-        cluster = new SimulatedCluster(scheduler, kafka);
-        invariants = new Invariants(cluster);
-        groups = new GroupInvariants(cluster);
-        kafkaHosts = kafka ? new KafkaHosts(cluster) : null;
-        workload = new Workload(cluster, invariants, kafka ? new KafkaLoad(cluster, invariants, kafkaHosts) : null);
-        injector =
-                new FaultInjector(cluster, workload.admin(), invariants::end, workload::renewTopic, workload::beSilent);
+    /** The workload with the longest prefix that the name has. */
+    static Simulation ofCanary(String name) {
+        return ALL.stream()
+                .filter(one -> name.startsWith(one.canaryPrefix))
+                .max(Comparator.comparingInt(one -> one.canaryPrefix.length()))
+                .orElseThrow();
     }
 
-    /** The faults of a seed. */
-    static List<Fault> plan(long seed) {
-        return FaultPlan.of(seed, NODES, FAULTY_MS);
+    List<Fault> plan(long seed) {
+        return planner.apply(seed);
     }
 
     /**
      * Runs a seed.
      *
      * @param faults those of its plan, or fewer
-     * @param trace told every event; may be null
+     * @param trace is told every event
      */
-    static Outcome run(long seed, List<Fault> faults, Consumer<String> trace) {
-        return run(seed, faults, trace, false);
-    }
-
-    /** @param kafka whether most clients use Kafka's protocol */
-    static Outcome run(long seed, List<Fault> faults, Consumer<String> trace, boolean kafka) {
-        Simulation simulation = new Simulation(seed, trace, kafka);
+    Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
+        SimScheduler scheduler = new SimScheduler(seed);
+        if (trace != null) {
+            scheduler.traceTo(trace);
+        }
+        Script script = workload.apply(scheduler, faults);
         Violation violation = null;
         try {
-            simulation.run(faults);
+            script.run();
         } catch (SimFailure failure) {
             violation = Violation.of(failure);
+            if (violation.text().startsWith("not so within")) {
+                // An invariant describes its cluster when it fails, but the scheduler's time limit knows no cluster.
+                script.clusters().forEach(SimulatedCluster::describe);
+                violation = Violation.of(
+                        scheduler.failure(violation.text().lines().findFirst().orElseThrow(), null));
+            }
         }
-        return new Outcome(seed, simulation.coverage(), simulation.scheduler.digest(), violation);
-    }
-
-    private void run(List<Fault> faults) {
-        scheduler.afterEachEvent(invariants::check);
-        if (workload.group() != null) {
-            scheduler.afterEachEvent(groups::check);
-        }
-        cluster.start();
-        scheduler.runUntil("all brokers are in service", cluster::isHealed, START_MS);
-        workload.start();
-        scheduler.runUntil("the topics are made", workload::isRunning, START_MS);
-        injector.start(faults);
-        if (kafkaHosts != null) {
-            kafkaHosts.start(faults);
-        }
-        scheduler.runFor(FAULTY_MS);
-        injector.heal();
-        try {
-            converge();
-        } catch (SimFailure stuck) {
-            cluster.describe();
-            scheduler.note(groups.state());
-            throw scheduler.failure(stuck.getMessage().lines().findFirst().orElse("stuck"), stuck.getCause());
-        }
-        if (kafkaHosts != null) {
-            kafkaHosts.killAll();
-        }
-        if (cluster.profile().hasTimeouts()) {
-            invariants.cleanup().checkAfterIdling();
-        }
-        invariants.checkHealed();
-    }
-
-    private void converge() {
-        scheduler.runUntil("the topics are there after healing", workload::isRunning, HEAL_MS);
-        scheduler.runUntil("all replicas are in sync after healing", cluster::isHealed, HEAL_MS);
-        scheduler.runUntil("every writer makes progress after healing", workload.everyWriterProgresses(), HEAL_MS);
-        workload.stopWriting();
-        scheduler.runUntil("all records are answered after healing", workload::isAnswered, HEAL_MS);
-        scheduler.runUntil("readers have read everything", workload::hasReadAll, HEAL_MS);
-        if (workload.group() != null) {
-            scheduler.runUntil(
-                    "the group has read everything",
-                    () -> groups.hasConverged(workload.group().living(), invariants),
-                    HEAL_MS);
-        }
-        scheduler.runUntil("metadata and replicas are whole", cluster::isHealed, HEAL_MS);
-        scheduler.runFor(SETTLE_MS);
-    }
-
-    private Coverage coverage() {
-        List<SimulatedNode> nodes = cluster.nodes();
-        return new Coverage(
-                scheduler.executed(),
-                injector.done(),
-                invariants.committedBatches(),
-                invariants.acknowledgedBatches(),
-                workload.acknowledgedRecords(),
-                workload.readRecords(),
-                invariants.leaderChanges(),
-                nodes.stream().mapToLong(SimulatedNode::truncations).sum(),
-                injector.losses()
-                        + nodes.stream().mapToLong(node -> node.disk().lossy()).sum(),
-                invariants.elrElections(),
-                nodes.stream().mapToLong(node -> node.disk().duplicates()).sum(),
-                cluster.quorum().snapshots());
+        Coverage coverage =
+                script.clusters().stream().map(SimulatedCluster::coverage).reduce(script.coverage(), Coverage::plus);
+        return new Outcome(seed, coverage.plus(Coverage.ofEvents(scheduler.executed())), scheduler.digest(), violation);
     }
 }

@@ -200,7 +200,7 @@ final class TransactionHistory {
                 throw violated(invariant, id + ": read " + record + ", which is not committed");
             }
         }
-        boolean compacted = TransactionSimulation.isCompacted(cluster.profile());
+        boolean compacted = TransactionWorkload.isCompacted(cluster.profile());
         for (Stored missing : expected.values()) {
             if (missing.isVisible()
                     && !(compacted
@@ -231,8 +231,7 @@ final class TransactionHistory {
     }
 
     SimFailure violated(String invariant, String what) {
-        cluster.describe();
-        return cluster.scheduler().failure(invariant + " violated: " + what, null);
+        return cluster.violated(invariant, what);
     }
 
     private Log log(TopicIdPartition id) {

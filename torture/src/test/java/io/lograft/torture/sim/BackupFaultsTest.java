@@ -36,7 +36,7 @@ class BackupFaultsTest {
         Region region = new Region(SimulatedCluster.tiered(scheduler, String.valueOf(name), own, store), name);
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         return region;
     }
 

@@ -23,7 +23,7 @@ class FailbackTest {
                 new Region(SimulatedCluster.tiered(scheduler, String.valueOf(name), store, eastStore, neighbour), name);
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         return region;
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class KafkaSimulationTest {
     @Test
     void pipelinedProducesAndFetchSessionsKeepTheirInvariants() {
-        Simulation.Outcome outcome = Simulation.run(1, Simulation.plan(1), null, true);
+        Simulation.Outcome outcome = Simulation.KAFKA.run(1, Simulation.KAFKA.plan(1), null);
 
         assertNull(outcome.violation(), () -> outcome.violation().text());
         Coverage coverage = outcome.coverage();

@@ -19,7 +19,7 @@ class NewerBackupTest {
     @Test
     void runningBrokersKeepTheBackupAndTheTopicsThatTheyDoNotKnow() {
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         Bucket bucket = new RemoteStorage(
                         store, SimulatedStore.SETTINGS, Runnable::run, Runnable::run, scheduler.rng("newer"))
                 .uncheckedBucket(new SimulatedClient(region.cluster(), "newer").loop());

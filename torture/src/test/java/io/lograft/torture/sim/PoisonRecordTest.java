@@ -62,7 +62,7 @@ class PoisonRecordTest {
         region.call(
                 Rpc.ALTER_CONFIG,
                 AlterConfigRequest.newBuilder()
-                        .setResource(ConfigResource.newBuilder().setGroup(QueueSimulation.QUEUE))
+                        .setResource(ConfigResource.newBuilder().setGroup(QueueWorkload.QUEUE))
                         .putSet(QueueSettings.DELIVERY_LIMIT, Integer.toString(limit))
                         .build(),
                 AlterConfigResponse::getError);
@@ -91,7 +91,7 @@ class PoisonRecordTest {
                 .call(
                         Rpc.DESCRIBE_GROUP,
                         DescribeGroupRequest.newBuilder()
-                                .setGroup(QueueSimulation.QUEUE)
+                                .setGroup(QueueWorkload.QUEUE)
                                 .build(),
                         DescribeGroupResponse::getError)
                 .getQueuePartitionsList()
@@ -115,7 +115,7 @@ class PoisonRecordTest {
 
         void start() {
             link.send(ReceiveRequest.newBuilder()
-                    .setStart(QueueSimulation.START)
+                    .setStart(QueueWorkload.START)
                     .setCredit(credit)
                     .build());
             handleNext();

@@ -75,7 +75,7 @@ class ReplacedQueueLeaderTest {
                 new KafkaHosts(region.cluster()).add("worker", ClientRelease.KAFKA_4_3),
                 Simulation.NODES,
                 Workload.TOPIC,
-                QueueSimulation.QUEUE,
+                QueueWorkload.QUEUE,
                 new QueueHistory(),
                 place -> {
                     if (place.partition() == partition) {
@@ -106,7 +106,7 @@ class ReplacedQueueLeaderTest {
         region.call(
                 Rpc.ALTER_CONFIG,
                 AlterConfigRequest.newBuilder()
-                        .setResource(ConfigResource.newBuilder().setGroup(QueueSimulation.QUEUE))
+                        .setResource(ConfigResource.newBuilder().setGroup(QueueWorkload.QUEUE))
                         .putSet("share.auto.offset.reset", "earliest")
                         .build(),
                 AlterConfigResponse::getError);
@@ -122,7 +122,7 @@ class ReplacedQueueLeaderTest {
                 .execute(() -> member.net()
                         .open(region.cluster().clientAddresses().get(0), Rpc.RECEIVE, idle, member.loop())
                         .send(ReceiveRequest.newBuilder()
-                                .setStart(QueueSimulation.START)
+                                .setStart(QueueWorkload.START)
                                 .build()));
         scheduler.runFor(3_000);
     }

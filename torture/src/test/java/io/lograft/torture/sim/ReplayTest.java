@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 class ReplayTest {
     @Test
     void aSeedRunTwiceGivesTheSameEvents() {
-        List<Fault> some = Simulation.plan(7).subList(0, 10);
+        List<Fault> some = Simulation.PLAIN.plan(7).subList(0, 10);
         assertEquals(
-                Simulation.run(7, some, null).digest(),
-                Simulation.run(7, some, null).digest());
+                Simulation.PLAIN.run(7, some, null).digest(),
+                Simulation.PLAIN.run(7, some, null).digest());
     }
 
     @Test
     void aFailureThatNeedsNoFaultCanBeRepeated() {
-        List<Fault> plan = Simulation.plan(7);
+        List<Fault> plan = Simulation.PLAIN.plan(7);
         assertEquals("", SimMain.choosing(plan, plan));
         assertEquals(" --faults 2,5", SimMain.choosing(List.of(plan.get(1), plan.get(4)), plan));
         assertEquals(" --no-faults", SimMain.choosing(List.of(), plan));

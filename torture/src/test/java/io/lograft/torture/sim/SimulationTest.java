@@ -17,7 +17,7 @@ class SimulationTest {
     void whateverHappensTheInvariantsHold() {
         Coverage total = Coverage.NONE;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            Simulation.Outcome outcome = Simulation.run(seed, Simulation.plan(seed), null);
+            Simulation.Outcome outcome = Simulation.PLAIN.run(seed, Simulation.PLAIN.plan(seed), null);
             assertNull(outcome.violation(), () -> outcome.violation().text());
             total = total.plus(outcome.coverage());
         }

@@ -46,7 +46,7 @@ class TieredLinksTest {
         Region region =
                 new Region(SimulatedCluster.tiered(scheduler, String.valueOf(name), store, store, neighbour), name);
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         configure(region, "transaction.state.log.num.partitions", "1");
         return region;
     }

@@ -33,10 +33,10 @@ class TieredQueueTest {
         region.cluster().network().lossPerMille(0);
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         region.createTopic(Map.of(TierConfigs.ENABLE, "true", "retention.ms", "-1", "retention.bytes", "-1"));
         configure(
-                ConfigResource.newBuilder().setGroup(QueueSimulation.START.getQueue()),
+                ConfigResource.newBuilder().setGroup(QueueWorkload.START.getQueue()),
                 "share.record.lock.duration.ms",
                 "1000");
         region.writeBatches(30);
@@ -83,7 +83,7 @@ class TieredQueueTest {
             link = client.net().open(region.cluster().nodes().get(0).clientAddress(), Rpc.RECEIVE, this, client.loop());
             client.loop()
                     .execute(() -> link.send(ReceiveRequest.newBuilder()
-                            .setStart(QueueSimulation.START)
+                            .setStart(QueueWorkload.START)
                             .build()));
         }
 

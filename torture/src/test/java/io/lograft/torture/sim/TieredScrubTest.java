@@ -128,7 +128,7 @@ class TieredScrubTest {
     @Test
     void anObjectThatIsLostBetweenTwoScrubsIsRepairedBeforeItsRecordsAreEvicted() {
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         region.createTopic(Map.of(
                 TierConfigs.ENABLE,
                 "true",
@@ -313,7 +313,7 @@ class TieredScrubTest {
 
     private void upload(String policy) {
         region.start();
-        TierSimulation.awaitStore(region);
+        TierWorkload.awaitStore(region);
         region.createTopic(Map.of(
                 TierConfigs.ENABLE, "true", "cleanup.policy", policy, "retention.ms", "-1", "retention.bytes", "-1"));
         region.writeBatches(150);

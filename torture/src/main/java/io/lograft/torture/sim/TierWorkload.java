@@ -1,7 +1,6 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.TopicIdPartition;
-import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.replica.Partition;
@@ -16,14 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** One seed of a tiered topic. Its cluster and its store suffer faults; then a disk is replaced, all disks are, or the cluster is restored. */
 @NullMarked
-final class TierSimulation {
+final class TierWorkload implements Simulation.Script {
     private static final long PHASE_MS = 12_000;
     private static final long RESTORE_MS_MAX = 120_000;
     private static final long FAULT_MS_MAX = 3_000;
@@ -40,7 +37,7 @@ final class TierSimulation {
     private List<RawTransactor> transactors = List.of();
     private boolean followsLog = true;
 
-    private TierSimulation(SimScheduler scheduler, List<Fault> faults) {
+    TierWorkload(SimScheduler scheduler, List<Fault> faults) {
         this.scheduler = scheduler;
         this.faults = faults;
         this.rng = scheduler.rng("tiers");
@@ -53,23 +50,18 @@ final class TierSimulation {
         return FaultPlan.of(seed, Simulation.NODES, PHASE_MS);
     }
 
-    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
-        SimScheduler scheduler = new SimScheduler(seed);
-        if (trace != null) {
-            scheduler.traceTo(trace);
-        }
-        TierSimulation simulation = new TierSimulation(scheduler, faults);
-        Simulation.Violation violation = null;
-        try {
-            simulation.run();
-        } catch (SimFailure failure) {
-            violation = Simulation.Violation.of(failure);
-        }
-        return new Simulation.Outcome(
-                seed, simulation.region.coverage(scheduler.executed()), scheduler.digest(), violation);
+    @Override
+    public List<SimulatedCluster> clusters() {
+        return List.of(region.cluster());
     }
 
-    private void run() {
+    @Override
+    public Coverage coverage() {
+        return region.coverage();
+    }
+
+    @Override
+    public void run() {
         boolean retains = region.cluster().profile() != Profile.RETENTION;
         TransactionHistory history = new TransactionHistory(region.cluster());
         TransactionalReplicas transactions = new TransactionalReplicas(region.cluster(), history);

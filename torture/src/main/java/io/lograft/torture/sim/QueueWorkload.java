@@ -1,7 +1,6 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.ErrorCode;
-import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.ReplicaState;
@@ -33,16 +32,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** One seed of a queue with dead letters, and by seed with key order, backoff or a delivery limit, under faults. {@link QueueHistory} has its invariants. */
 @NullMarked
-final class QueueSimulation {
+final class QueueWorkload implements Simulation.Script {
     static final String QUEUE = "workers";
     static final QueueStart START =
             QueueStart.newBuilder().setQueue(QUEUE).setTopic(Workload.TOPIC).build();
@@ -56,9 +53,11 @@ final class QueueSimulation {
 
     private final SimScheduler scheduler;
     private final Region region;
+    private final List<Fault> faults;
     private final QueueHistory history = new QueueHistory();
 
-    private QueueSimulation(SimScheduler scheduler) {
+    QueueWorkload(SimScheduler scheduler, List<Fault> faults) {
+        this.faults = faults;
         this.scheduler = scheduler;
         this.region = new Region(new SimulatedCluster(scheduler, false), 'q');
     }
@@ -75,23 +74,18 @@ final class QueueSimulation {
                 .toList();
     }
 
-    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
-        SimScheduler scheduler = new SimScheduler(seed);
-        if (trace != null) {
-            scheduler.traceTo(trace);
-        }
-        QueueSimulation simulation = new QueueSimulation(scheduler);
-        Simulation.Violation violation = null;
-        try {
-            simulation.run(faults);
-        } catch (SimFailure failure) {
-            violation = Simulation.Violation.of(failure);
-        }
-        return new Simulation.Outcome(
-                seed, simulation.region.coverage(scheduler.executed()), scheduler.digest(), violation);
+    @Override
+    public List<SimulatedCluster> clusters() {
+        return List.of(region.cluster());
     }
 
-    private void run(List<Fault> faults) {
+    @Override
+    public Coverage coverage() {
+        return region.coverage();
+    }
+
+    @Override
+    public void run() {
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
         create();

@@ -1,41 +1,33 @@
 package io.lograft.torture.sim;
 
-import io.lograft.base.CallType;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
-import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.torture.sim.kafka.ClientHost;
 import io.lograft.torture.sim.kafka.ClientRelease;
 import io.lograft.torture.sim.kafka.LogFacts;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** One seed of the transactional workload, on the cluster and under the faults of {@link Simulation}. */
+/** One seed of the transactional workload, on the cluster and under the faults of {@link RecordWorkload}. */
 @NullMarked
-final class TransactionSimulation {
+final class TransactionWorkload implements Simulation.Script {
     static final int PARTITIONS = 2;
     private static final long FAULTY_MS = 15_000;
-    private static final long HEAL_MS = 120_000;
 
     private final SimScheduler scheduler;
     private final SimulatedCluster cluster;
@@ -44,9 +36,13 @@ final class TransactionSimulation {
     private final SimulatedClient admin;
     private final RetryingCalls calls;
     private final FaultInjector injector;
+    private final List<Fault> faults;
+    private final boolean kafka;
     private int copiers;
 
-    private TransactionSimulation(SimScheduler scheduler, boolean kafka) {
+    TransactionWorkload(SimScheduler scheduler, List<Fault> faults, boolean kafka) {
+        this.faults = faults;
+        this.kafka = kafka;
         this.scheduler = scheduler;
         cluster = new SimulatedCluster(scheduler, kafka);
         history = new TransactionHistory(cluster);
@@ -70,36 +66,34 @@ final class TransactionSimulation {
         return FaultPlan.of(seed, Simulation.NODES, FAULTY_MS);
     }
 
-    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace, boolean kafka) {
-        SimScheduler scheduler = new SimScheduler(seed);
-        if (trace != null) {
-            scheduler.traceTo(trace);
-        }
-        TransactionSimulation simulation = new TransactionSimulation(scheduler, kafka);
-        Simulation.Violation violation = null;
-        try {
-            simulation.run(faults, kafka);
-        } catch (SimFailure failure) {
-            violation = Simulation.Violation.of(failure);
-        }
-        return new Simulation.Outcome(seed, simulation.coverage(), scheduler.digest(), violation);
+    @Override
+    public List<SimulatedCluster> clusters() {
+        return List.of(cluster);
     }
 
-    private void run(List<Fault> faults, boolean kafka) {
+    /** Acknowledged batches and ELR elections are not counted. */
+    @Override
+    public Coverage coverage() {
+        return Coverage.ofWorkload(
+                history.batches(), 0, history.acknowledgedRecords(), history.readRecords(), cluster.leaderEpochs(), 0);
+    }
+
+    @Override
+    public void run() {
         scheduler.afterEachEvent(replicas::check);
         cluster.start();
-        scheduler.runUntil("all brokers are in service", cluster::isHealed, HEAL_MS);
+        scheduler.runUntil("all brokers are in service", cluster::isHealed, Simulation.WAIT_MS);
         TopicId topic = createTopics();
         if (kafka) {
-            runKafkaClients(topic, faults);
+            runKafkaClients(topic);
         } else {
-            runClients(topic, faults);
+            runClients(topic);
         }
         scheduler.runFor(500);
         replicas.checkAll();
     }
 
-    private void runClients(TopicId topic, List<Fault> faults) {
+    private void runClients(TopicId topic) {
         List<RawTransactor> writers = IntStream.range(0, PARTITIONS)
                 .mapToObj(index -> new RawTransactor(cluster, history, new TopicIdPartition(topic, index), index == 1))
                 .toList();
@@ -110,12 +104,12 @@ final class TransactionSimulation {
             startCopier(topic);
             startCopier(topic);
         }
-        inject(faults);
+        inject();
         writers.forEach(RawTransactor::stop);
         converge(() -> writers.stream().allMatch(RawTransactor::isStopped));
     }
 
-    private void runKafkaClients(TopicId topic, List<Fault> faults) {
+    private void runKafkaClients(TopicId topic) {
         KafkaHosts hosts = new KafkaHosts(cluster);
         Function<String, ClientHost> versionOne =
                 name -> hosts.add(name, ClientRelease.KAFKA_2_8, ClientRelease.KAFKA_3_9);
@@ -140,7 +134,7 @@ final class TransactionSimulation {
                     .start());
         }
         hosts.start(faults);
-        inject(faults);
+        inject();
         writers.forEach(KafkaTransactor::stop);
         reader.calm();
         converge(() -> writers.stream().allMatch(KafkaTransactor::isStopped));
@@ -153,7 +147,7 @@ final class TransactionSimulation {
         return cluster.profile().keepsBatchesOf(Workload.TOPIC);
     }
 
-    private void inject(List<Fault> faults) {
+    private void inject() {
         injector.start(faults);
         scheduler.runFor(FAULTY_MS);
         injector.heal();
@@ -166,13 +160,7 @@ final class TransactionSimulation {
     }
 
     private void await(String invariant, BooleanSupplier condition) {
-        long deadlineMs = scheduler.nowMs() + HEAL_MS;
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nowMs() > deadlineMs) {
-                throw history.violated(invariant, "not within " + HEAL_MS + " ms of healing");
-            }
-            scheduler.runFor(100);
-        }
+        cluster.await(invariant, condition, () -> "the faults have ended");
     }
 
     private TopicId createTopics() {
@@ -184,30 +172,24 @@ final class TransactionSimulation {
                 .setReplicationFactor(3)
                 .putAllConfigs(configs)
                 .build();
-        call(
+        calls.await(
                 Rpc.ALTER_CONFIG,
                 AlterConfigRequest.newBuilder()
                         .setResource(ConfigResource.newBuilder().setCluster(true))
                         .putSet("offsets.topic.num.partitions", "1")
                         .build(),
                 AlterConfigResponse::getError);
-        call(Rpc.CREATE_TOPIC, main, CreateTopicResponse::getError);
-        call(
+        calls.await(Rpc.CREATE_TOPIC, main, CreateTopicResponse::getError);
+        calls.await(
                 Rpc.CREATE_TOPIC,
                 main.toBuilder().setName(Copier.TOPIC).setPartitions(1).build(),
                 CreateTopicResponse::getError);
-        call(
+        calls.await(
                 Rpc.FIND_COORDINATOR,
                 FindCoordinatorRequest.newBuilder().setGroup("any").build(),
                 FindCoordinatorResponse::getError);
-        scheduler.runUntil("all brokers know the topics", cluster::isHealed, HEAL_MS);
+        scheduler.runUntil("all brokers know the topics", cluster::isHealed, Simulation.WAIT_MS);
         return cluster.newestImage().topic(Workload.TOPIC).id();
-    }
-
-    private <Q, P> void call(CallType<Q, P> type, Q request, Function<P, Error> error) {
-        List<P> response = new ArrayList<>();
-        admin.loop().execute(() -> calls.call(type, request, error, response::add));
-        scheduler.runUntil(type.name() + " is answered", () -> !response.isEmpty(), HEAL_MS);
     }
 
     /** Starts over now and then, to read from disk. */
@@ -223,28 +205,5 @@ final class TransactionSimulation {
     private void startCopier(TopicId topic) {
         new Copier(new SimulatedClient(cluster, "copier" + copiers++), history, topic, () -> startCopier(topic))
                 .start();
-    }
-
-    /** Acknowledged batches and ELR elections are not counted. */
-    private Coverage coverage() {
-        List<SimulatedNode> nodes = cluster.nodes();
-        long leaderEpochs = cluster.newestImage().topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .mapToLong(PartitionImage::leaderEpoch)
-                .sum();
-        return new Coverage(
-                scheduler.executed(),
-                injector.done(),
-                history.batches(),
-                0,
-                history.acknowledgedRecords(),
-                history.readRecords(),
-                leaderEpochs,
-                nodes.stream().mapToLong(SimulatedNode::truncations).sum(),
-                injector.losses()
-                        + nodes.stream().mapToLong(node -> node.disk().lossy()).sum(),
-                0,
-                nodes.stream().mapToLong(node -> node.disk().duplicates()).sum(),
-                cluster.quorum().snapshots());
     }
 }

@@ -1,6 +1,5 @@
 package io.lograft.torture.sim;
 
-import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
@@ -8,14 +7,12 @@ import io.lograft.base.sim.SimScheduler;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.proto.v1.AlterLinkRequest;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** One seed of two linked clusters. Both suffer faults while a topic is copied; then it is moved, its source is lost, or its source changes. */
 @NullMarked
-final class LinkSimulation {
+final class LinkWorkload implements Simulation.Script {
     private static final long PHASE_MS = 12_000;
     private static final String READERS = "readers";
 
@@ -32,7 +29,7 @@ final class LinkSimulation {
     private boolean transacting = true;
     private long movedOffset = -1;
 
-    private LinkSimulation(SimScheduler scheduler, List<Fault> faults) {
+    LinkWorkload(SimScheduler scheduler, List<Fault> faults) {
         this.scheduler = scheduler;
         this.faults = faults;
         this.rng = scheduler.rng("links");
@@ -50,26 +47,18 @@ final class LinkSimulation {
         return FaultPlan.of(seed, Simulation.NODES, 2 * PHASE_MS);
     }
 
-    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
-        SimScheduler scheduler = new SimScheduler(seed);
-        if (trace != null) {
-            scheduler.traceTo(trace);
-        }
-        LinkSimulation simulation = new LinkSimulation(scheduler, faults);
-        Simulation.Violation violation = null;
-        try {
-            simulation.run();
-        } catch (SimFailure failure) {
-            violation = Simulation.Violation.of(failure);
-        }
-        return new Simulation.Outcome(
-                seed,
-                simulation.source.coverage(scheduler.executed()).plus(simulation.copy.coverage(0)),
-                scheduler.digest(),
-                violation);
+    @Override
+    public List<SimulatedCluster> clusters() {
+        return List.of(source.cluster(), copy.cluster());
     }
 
-    private void run() {
+    @Override
+    public Coverage coverage() {
+        return source.coverage().plus(copy.coverage());
+    }
+
+    @Override
+    public void run() {
         TransactionalReplicas transactions = new TransactionalReplicas(source.cluster(), history);
         scheduler.afterEachEvent(() -> {
             if (transacting) {

@@ -171,7 +171,7 @@ final class SimConnection {
     }
 
     private Peer diallerAsPeer() {
-        return new Peer(dialler.name(), "anonymous");
+        return new Peer(dialler.name(), dialler.principal());
     }
 
     /** The end needs the connection no more, nor the pipes if both ends are done. */

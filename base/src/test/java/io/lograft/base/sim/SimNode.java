@@ -1,6 +1,7 @@
 package io.lograft.base.sim;
 
 import io.lograft.base.FatalHandler;
+import io.lograft.base.Peer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class SimNode implements FatalHandler {
     private final List<Runnable> deathListeners = new ArrayList<>();
     private final List<String> fatals = new ArrayList<>();
     private final ArrayDeque<SimEvent> deferred = new ArrayDeque<>();
+    private String principal = Peer.ANONYMOUS;
     private int life = 1;
     private boolean alive = true;
     private boolean paused;
@@ -31,6 +33,15 @@ public final class SimNode implements FatalHandler {
 
     public String name() {
         return name;
+    }
+
+    /** Servers see this principal on the node's connections from now on. */
+    public void logInAs(String user) {
+        principal = user;
+    }
+
+    String principal() {
+        return principal;
     }
 
     public SimClock clock() {

@@ -20,6 +20,7 @@ public final class SimScheduler {
     private final long seed;
     private final PriorityQueue<SimEvent> events = new PriorityQueue<>();
     private final List<Runnable> afterEvents = new ArrayList<>();
+    private final List<Consumer<Consumer<String>>> describers = new ArrayList<>();
     private final ArrayDeque<String> notes = new ArrayDeque<>();
     private final SimEvent[] recent = new SimEvent[REMEMBERED_EVENTS];
 
@@ -259,6 +260,11 @@ public final class SimScheduler {
         return first != null && first.timeNs <= endNs;
     }
 
+    /** Every failure includes the lines that the describer gives to its argument at that moment. */
+    public void describeOnFailure(Consumer<Consumer<String>> describer) {
+        describers.add(describer);
+    }
+
     /** An error that names seed, time and the latest events. */
     public SimFailure failure(String message, Throwable cause) {
         StringBuilder text = new StringBuilder(message)
@@ -269,6 +275,8 @@ public final class SimScheduler {
                 .append(", event ")
                 .append(executed);
         notes.forEach(note -> text.append("\n  ").append(note));
+        describers.forEach(
+                describer -> describer.accept(line -> text.append("\n  ").append(line)));
         text.append("\n  the latest events:");
         for (long i = Math.max(0, executed - REMEMBERED_EVENTS); i < executed; i++) {
             text.append("\n  ").append(recent[(int) (i % REMEMBERED_EVENTS)]);

@@ -150,7 +150,6 @@ final class CleanupInvariants {
     }
 
     private SimFailure violated(String invariant, TopicIdPartition id, String what) {
-        cluster.describe();
         return cluster.scheduler().failure(invariant + " violated for partition " + id + ": " + what, null);
     }
 

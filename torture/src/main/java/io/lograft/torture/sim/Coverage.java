@@ -38,28 +38,6 @@ record Coverage(
         return new Coverage(events, Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
-    static Coverage ofWorkload(
-            long committedBatches,
-            long acknowledgedBatches,
-            long acknowledgedRecords,
-            long readRecords,
-            long leaderChanges,
-            long elrElections) {
-        return new Coverage(
-                0,
-                Map.of(),
-                committedBatches,
-                acknowledgedBatches,
-                acknowledgedRecords,
-                readRecords,
-                leaderChanges,
-                0,
-                0,
-                elrElections,
-                0,
-                0);
-    }
-
     Coverage plus(Coverage other) {
         Map<Fault.Kind, Integer> allFaults = new EnumMap<>(Fault.Kind.class);
         allFaults.putAll(faults);

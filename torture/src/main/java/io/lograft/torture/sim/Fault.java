@@ -63,7 +63,9 @@ record Fault(long atMs, Kind kind, int node, int other, long forMs, long salt) {
          */
         OVERTAKE,
         /** A replica comes back into the ISR, and is cut off before its leader hears that it was taken in. */
-        ESTRANGE
+        ESTRANGE,
+        /** As {@code SIGTERM}. Only the plans of {@link OperationsWorkload} have it. */
+        SHUT_DOWN
     }
 
     @Override

@@ -112,6 +112,7 @@ final class FaultInjector {
             case RELAPSE -> canSpare(node) && relapse(node, rng);
             case OVERTAKE -> overtake(node, fault, rng);
             case ESTRANGE -> estrange(node, rng);
+            case SHUT_DOWN -> shutDown(node, fault);
         };
         if (came) {
             cluster.countFault(fault.kind());
@@ -170,6 +171,14 @@ final class FaultInjector {
         }
         node.kill();
         restart(node, fault.forMs());
+        return true;
+    }
+
+    private boolean shutDown(SimulatedNode node, Fault fault) {
+        if (!node.isServing()) {
+            return false;
+        }
+        node.shutDown(() -> {}, () -> kill(node, fault));
         return true;
     }
 

@@ -3,6 +3,7 @@ package io.lograft.torture.sim;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -27,6 +28,10 @@ final class FaultPlan {
         Fault.Kind.RENEW
     };
 
+    /** The number of kinds that every plan may have. A change alters the plans of all seeds. */
+    private static final int DRAWN_KINDS =
+            EnumSet.range(Fault.Kind.CRASH, Fault.Kind.ESTRANGE).size();
+
     private FaultPlan() {}
 
     /**
@@ -46,9 +51,8 @@ final class FaultPlan {
                 : Set.of(Fault.Kind.WIPE, Fault.Kind.LOSE, Fault.Kind.RELAPSE);
         List<Fault> faults = new ArrayList<>();
         for (long at = rng.between(200, 1_000); at < lengthMs; at += rng.between(30, gapMaxMs)) {
-            Fault.Kind kind = rng.chance(600)
-                    ? OFTEN[rng.nextInt(OFTEN.length)]
-                    : Fault.Kind.values()[rng.nextInt(Fault.Kind.values().length)];
+            Fault.Kind kind =
+                    rng.chance(600) ? OFTEN[rng.nextInt(OFTEN.length)] : Fault.Kind.values()[rng.nextInt(DRAWN_KINDS)];
             Fault.Kind chosen = left.contains(kind) ? Fault.Kind.ELECT : kind;
             faults.add(new Fault(
                     at, chosen, rng.nextInt(nodes), rng.nextInt(nodes), rng.between(30, 2_500), rng.nextLong()));

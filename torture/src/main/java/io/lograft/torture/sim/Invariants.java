@@ -15,6 +15,7 @@ import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * What must hold after every event. What some leader's high watermark has passed is written down here, once and for ever;
@@ -58,6 +60,7 @@ final class Invariants {
     private final Map<TopicIdPartition, Map<Integer, String>> leaderOfEpoch = new HashMap<>();
     private final Map<TopicIdPartition, Set<SentRecord>> unplaced = new HashMap<>();
     private final Map<SentRecord, TopicIdPartition> notWritten = new LinkedHashMap<>();
+    private final List<Consumer<RecordBatch>> commitChecks = new ArrayList<>();
     private final CleanupInvariants cleanup;
     private ClusterImage image = ClusterImage.EMPTY;
     private int leaderChanges;
@@ -140,6 +143,24 @@ final class Invariants {
                             + (at < 0 ? "nowhere" : "at " + at));
         }
         log(partition).onAcknowledged(offset);
+    }
+
+    /** A writer was told that its batch, which has this checksum, is in the log. */
+    void onBatchAcknowledged(TopicIdPartition partition, long offset, int crc) {
+        CommittedBatch there = log(partition).batchAt(offset);
+        if (there == null || there.crc() != crc) {
+            throw violated(
+                    "CommittedNeverLost",
+                    partition,
+                    "a batch with the checksum " + crc + " is acknowledged at " + offset + ", where " + there
+                            + " is committed");
+        }
+        log(partition).onAcknowledged(offset);
+    }
+
+    /** The check gets each batch of every partition when it is committed. */
+    void checkCommits(Consumer<RecordBatch> check) {
+        commitChecks.add(check);
     }
 
     /** A writer gave a record up. That takes a deleted topic, or a profile with timeouts. */
@@ -365,6 +386,7 @@ final class Invariants {
                         wrong + " in " + batch);
             }
             requireCopies(node, partition, batch);
+            commitChecks.forEach(check -> check.accept(batch));
         }
         TopicImage topic = image.topic(id.topicId());
         if (topic != null) {
@@ -462,7 +484,6 @@ final class Invariants {
     }
 
     private SimFailure violated(String invariant, TopicIdPartition partition, String what) {
-        cluster.describe();
         return scheduler.failure(invariant + " violated for partition " + partition + ": " + what, null);
     }
 }

@@ -48,11 +48,6 @@ final class LinkWorkload implements Simulation.Script {
     }
 
     @Override
-    public List<SimulatedCluster> clusters() {
-        return List.of(source.cluster(), copy.cluster());
-    }
-
-    @Override
     public Coverage coverage() {
         return source.coverage().plus(copy.coverage());
     }

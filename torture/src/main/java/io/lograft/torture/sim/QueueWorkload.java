@@ -11,8 +11,6 @@ import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
-import io.lograft.proto.v1.CreateTopicRequest;
-import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
 import io.lograft.proto.v1.QueueStart;
@@ -72,11 +70,6 @@ final class QueueWorkload implements Simulation.Script {
                 .filter(fault -> !LEFT_OUT.contains(fault.kind()))
                 .sorted(Comparator.comparingLong(Fault::atMs))
                 .toList();
-    }
-
-    @Override
-    public List<SimulatedCluster> clusters() {
-        return List.of(region.cluster());
     }
 
     @Override
@@ -173,15 +166,7 @@ final class QueueWorkload implements Simulation.Script {
     private void create() {
         region.createTopic(
                 Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "flush", "ack"));
-        region.call(
-                Rpc.CREATE_TOPIC,
-                CreateTopicRequest.newBuilder()
-                        .setName(DEAD)
-                        .setPartitions(1)
-                        .setReplicationFactor(Simulation.NODES)
-                        .putConfigs(QueueSettings.DEAD_LETTER_CONSENT, "true")
-                        .build(),
-                CreateTopicResponse::getError);
+        region.operator().createTopic(DEAD, Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true"));
         Map<String, String> limit =
                 hasLimit() ? Map.of(QueueSettings.DELIVERY_LIMIT, hasKeyOrder() ? "3" : "8") : Map.of();
         region.call(

@@ -22,10 +22,10 @@ final class RecordWorkload implements Simulation.Script {
     private final @Nullable KafkaHosts kafkaHosts;
 
     /** With {@code kafka}, most clients use Kafka's protocol. */
-    RecordWorkload(SimulatedCluster cluster, List<Fault> faults, boolean kafka) {
-        this.cluster = cluster;
+    RecordWorkload(SimScheduler scheduler, List<Fault> faults, boolean kafka) {
+        this.scheduler = scheduler;
         this.faults = faults;
-        scheduler = cluster.scheduler();
+        cluster = new SimulatedCluster(scheduler, kafka);
         invariants = new Invariants(cluster);
         groups = new GroupInvariants(cluster);
         kafkaHosts = kafka ? new KafkaHosts(cluster) : null;
@@ -43,6 +43,10 @@ final class RecordWorkload implements Simulation.Script {
         start();
         runUnderFaults(FAULTY_MS);
         finish();
+    }
+
+    SimulatedCluster cluster() {
+        return cluster;
     }
 
     Invariants invariants() {
@@ -100,13 +104,8 @@ final class RecordWorkload implements Simulation.Script {
     }
 
     @Override
-    public List<SimulatedCluster> clusters() {
-        return List.of(cluster);
-    }
-
-    @Override
     public Coverage coverage() {
-        return Coverage.ofWorkload(
+        return cluster.coverage(
                 invariants.committedBatches(),
                 invariants.acknowledgedBatches(),
                 clients.acknowledgedRecords(),

@@ -13,18 +13,13 @@ import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.metadata.v1.PartitionMirror;
 import io.lograft.proto.metadata.v1.TopicMirror;
-import io.lograft.proto.v1.AlterConfigRequest;
-import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.AlterLinkRequest;
 import io.lograft.proto.v1.AlterLinkResponse;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CommitOffsetsResponse;
-import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateLinkRequest;
 import io.lograft.proto.v1.CreateLinkResponse;
-import io.lograft.proto.v1.CreateTopicRequest;
-import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
 import io.lograft.proto.v1.ElectLeadersRequest;
@@ -32,8 +27,6 @@ import io.lograft.proto.v1.ElectLeadersResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
-import io.lograft.proto.v1.FindCoordinatorRequest;
-import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.proto.v1.PromoteLinkResponse;
@@ -42,7 +35,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -58,7 +50,7 @@ final class Region {
     private final SimScheduler scheduler;
     private final byte writer;
     private final SimulatedClient client;
-    private final RetryingCalls calls;
+    private final Operator operator;
     private final LinkInvariants invariants;
     private final SimRng rng;
     private final List<FaultInjector> injectors = new ArrayList<>();
@@ -72,8 +64,8 @@ final class Region {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.writer = (byte) name;
-        this.client = new SimulatedClient(cluster, name + "-client");
-        this.calls = new RetryingCalls(cluster, client);
+        this.operator = Operator.of(cluster, name + "-client");
+        this.client = operator.client();
         this.invariants = new LinkInvariants(cluster, writer);
         this.rng = scheduler.rng("region " + name);
     }
@@ -86,6 +78,10 @@ final class Region {
         return invariants;
     }
 
+    Operator operator() {
+        return operator;
+    }
+
     int acknowledged() {
         return acknowledged;
     }
@@ -93,17 +89,8 @@ final class Region {
     void start() {
         cluster.start();
         await("Progress", cluster::isHealed);
-        call(
-                Rpc.ALTER_CONFIG,
-                AlterConfigRequest.newBuilder()
-                        .setResource(ConfigResource.newBuilder().setCluster(true))
-                        .putSet("offsets.topic.num.partitions", "1")
-                        .build(),
-                AlterConfigResponse::getError);
-        call(
-                Rpc.FIND_COORDINATOR,
-                FindCoordinatorRequest.newBuilder().setGroup("any").build(),
-                FindCoordinatorResponse::getError);
+        operator.useOneOffsetsPartition();
+        operator.createOffsetsTopic();
         client.loop().execute(this::write);
     }
 
@@ -112,19 +99,9 @@ final class Region {
     }
 
     void createTopic(Map<String, String> settings) {
-        Map<String, String> configs = new TreeMap<>(Map.of("segment.ms", "700"));
-        configs.putAll((TransactionWorkload.isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile())
-                .topicConfigs());
+        Map<String, String> configs = operator.transactionalConfigs();
         configs.putAll(settings);
-        call(
-                Rpc.CREATE_TOPIC,
-                CreateTopicRequest.newBuilder()
-                        .setName(Workload.TOPIC)
-                        .setPartitions(PARTITIONS)
-                        .setReplicationFactor(3)
-                        .putAllConfigs(configs)
-                        .build(),
-                CreateTopicResponse::getError);
+        operator.createTopic(Workload.TOPIC, PARTITIONS, configs);
         await("Progress", cluster::isHealed);
     }
 
@@ -195,10 +172,12 @@ final class Region {
     void acceptLoss() {
         await("Progress", () -> cluster.nodes().stream().allMatch(node -> node.isInService(cluster.newestImage())));
         // The region's own client may have been killed with the nodes.
-        SimulatedClient operator = new SimulatedClient(cluster, (char) writer + "-operator");
-        ElectLeadersRequest request =
-                ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
-        new RetryingCalls(cluster, operator).await(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError);
+        Operator.of(cluster, (char) writer + "-operator")
+                .calls()
+                .await(
+                        Rpc.ELECT_LEADERS,
+                        ElectLeadersRequest.newBuilder().setAcceptLoss(true).build(),
+                        ElectLeadersResponse::getError);
     }
 
     void inject(List<Fault> faults) {
@@ -247,15 +226,18 @@ final class Region {
                         List.of());
             }
             unanswered++;
-            calls.produce(
-                    "",
-                    partitions().get(rng.nextInt(PARTITIONS)),
-                    ByteString.copyFrom(batch.build(
-                            BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE)),
-                    code -> {
-                        unanswered--;
-                        acknowledged += code == ErrorCode.NONE ? 1 : 0;
-                    });
+            operator.calls()
+                    .produce(
+                            "",
+                            partitions().get(rng.nextInt(PARTITIONS)),
+                            ByteString.copyFrom(batch.build(
+                                    BatchLayout.NO_PRODUCER_ID,
+                                    BatchLayout.NO_PRODUCER_EPOCH,
+                                    BatchLayout.NO_SEQUENCE)),
+                            code -> {
+                                unanswered--;
+                                acknowledged += code == ErrorCode.NONE ? 1 : 0;
+                            });
         }
         client.loop().schedule(hurrying ? 5 : rng.between(10, 150), this::write);
     }
@@ -291,7 +273,7 @@ final class Region {
     }
 
     <Q, P> P call(CallType<Q, P> type, Q request, Function<P, Error> error) {
-        return calls.await(type, request, error);
+        return operator.calls().await(type, request, error);
     }
 
     void await(String invariant, BooleanSupplier condition) {
@@ -300,7 +282,7 @@ final class Region {
 
     /** Committed batches are the copied ones. */
     Coverage coverage() {
-        return Coverage.ofWorkload(
+        return cluster.coverage(
                 invariants.copiedBatches(), acknowledged, 0, invariants.readRecords(), cluster.leaderEpochs(), 0);
     }
 }

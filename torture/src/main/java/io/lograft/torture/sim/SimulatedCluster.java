@@ -8,9 +8,12 @@ import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.access.AclAuthorizer;
+import io.lograft.broker.request.Authorizer;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.identity.Voter;
+import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.session.SessionSettings;
@@ -20,7 +23,9 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -32,6 +37,7 @@ final class SimulatedCluster {
     private final boolean kafka;
     private final SimNetwork network;
     private final SimMetadataQuorum quorum;
+    private final boolean stallingQuorum;
     private final QuorumVoters voters;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimNode> clients = new ArrayList<>();
@@ -39,6 +45,7 @@ final class SimulatedCluster {
     private int losses;
     private ClusterImage newest = ClusterImage.EMPTY;
     private boolean sourceUpgraded;
+    private boolean enforcesAcls;
 
     private final SimulatedStore store;
     private SimulatedStore restorable;
@@ -79,10 +86,11 @@ final class SimulatedCluster {
         this.scheduler = scheduler;
         SimRng rng = scheduler.rng("cluster");
         this.network = neighbour == null ? newNetwork(scheduler, rng) : neighbour.network;
+        this.stallingQuorum = rng.chance(300);
         this.quorum = new SimMetadataQuorum(
                 scheduler,
                 NODES,
-                rng.chance(300) ? SimLogFaults.MANY : SimLogFaults.NONE,
+                stallingQuorum ? SimLogFaults.MANY : SimLogFaults.NONE,
                 (one, other) -> !network.isCut(one, other) && !network.isCut(other, one));
         int loops = 1 + rng.nextInt(2);
         for (int id = 1; id <= NODES; id++) {
@@ -93,6 +101,7 @@ final class SimulatedCluster {
                         i + 1, new Address(prefix + (i + 1), 9094), nodes.get(i).nodeAddress()))
                 .toList());
         scheduler.note(loops + " loops for each node");
+        scheduler.describeOnFailure(this::describe);
     }
 
     private static SimNetwork newNetwork(SimScheduler scheduler, SimRng rng) {
@@ -152,6 +161,11 @@ final class SimulatedCluster {
 
     SimMetadataQuorum quorum() {
         return quorum;
+    }
+
+    /** Whether some metadata entries take seconds to commit, also after healing. */
+    boolean hasStallingQuorum() {
+        return stallingQuorum;
     }
 
     QuorumVoters voters() {
@@ -224,6 +238,17 @@ final class SimulatedCluster {
                                 node -> node.isInService(newest) && node.image().equals(newest));
     }
 
+    /** From their next start on, the nodes enforce ACLs. Clients that have not logged in are super users. */
+    void enforceAcls() {
+        enforcesAcls = true;
+    }
+
+    Authorizer authorizer(Supplier<ClusterImage> images) {
+        return enforcesAcls
+                ? new AclAuthorizer(images, Set.of(AclTable.ANONYMOUS), false, Authorizer.ALLOW_ALL.certificates())
+                : Authorizer.ALLOW_ALL;
+    }
+
     /** From their next start on, the nodes see topic IDs at their link's source. */
     void upgradeSource() {
         sourceUpgraded = true;
@@ -250,7 +275,6 @@ final class SimulatedCluster {
     }
 
     SimFailure violated(String invariant, String what) {
-        describe();
         return scheduler.failure(invariant + " violated: " + what, null);
     }
 
@@ -271,38 +295,44 @@ final class SimulatedCluster {
                 .sum();
     }
 
-    /** What the nodes have been through. */
-    Coverage coverage() {
+    /** Adds what the nodes have been through to the counts that only a workload knows. */
+    Coverage coverage(
+            long committedBatches,
+            long acknowledgedBatches,
+            long acknowledgedRecords,
+            long readRecords,
+            long leaderChanges,
+            long elrElections) {
         return new Coverage(
                 0,
                 faults,
-                0,
-                0,
-                0,
-                0,
-                0,
+                committedBatches,
+                acknowledgedBatches,
+                acknowledgedRecords,
+                readRecords,
+                leaderChanges,
                 nodes.stream().mapToLong(SimulatedNode::truncations).sum(),
                 losses + nodes.stream().mapToLong(node -> node.disk().lossy()).sum(),
-                0,
+                elrElections,
                 nodes.stream().mapToLong(node -> node.disk().duplicates()).sum(),
                 quorum.snapshots());
     }
 
     /** Where everybody stands, into the text of a failure. */
-    void describe() {
+    private void describe(Consumer<String> out) {
         newestImage();
-        scheduler.note("metadata version " + newest.version() + ", quorum led by " + quorum.leader());
+        out.accept("metadata version " + newest.version() + ", quorum led by " + quorum.leader());
         newest.topics()
                 .forEach(topic -> IntStream.range(0, topic.partitions().size())
-                        .forEach(i -> scheduler.note(topic.name() + "-" + i + ": " + topic.partition(i))));
+                        .forEach(i -> out.accept(topic.name() + "-" + i + ": " + topic.partition(i))));
         for (SimulatedNode node : nodes) {
-            scheduler.note(node.node() + (node.node().isAlive() ? " lives" : " is down")
+            out.accept(node.node() + (node.node().isAlive() ? " lives" : " is down")
                     + (node.isServing() ? ", serves" : "") + ", metadata version "
                     + node.image().version() + ", fenced: "
                     + (newest.broker(node.id()) == null
                             ? "unknown"
                             : newest.broker(node.id()).fenced()));
-            node.forEachPartition(partition -> scheduler.note(node.node() + " "
+            node.forEachPartition(partition -> out.accept(node.node() + " "
                     + partition.id() + ": " + partition.role() + " in epoch " + partition.leaderEpoch()
                     + ", log " + partition.log().logStartOffset() + ".."
                     + partition.log().endOffset() + ", position "

@@ -44,6 +44,7 @@ final class SimulatedDisk {
     private final Map<TopicIdPartition, Long> durableEnds = new LinkedHashMap<>();
     private final Set<DurableBatches.Held> lostBatches = new HashSet<>();
     private final Map<TopicIdPartition, Long> lostEnds = new HashMap<>();
+    private final Map<TopicIdPartition, Long> recoveredEnds = new HashMap<>();
     private final Set<String> incarnations = new HashSet<>();
     private final Set<String> beforeLoss = new HashSet<>();
     private final DurableBatches batches;
@@ -101,6 +102,10 @@ final class SimulatedDisk {
                 real.begin(incarnation, 1);
                 logs = new WitnessedLogs(real, node.disk(), DIRECTORY, durableEnds::remove);
                 lossy += real.found().stream().anyMatch(id -> real.health(id) != LogStore.Health.GOOD) ? 1 : 0;
+                recoveredEnds.clear();
+                real.found()
+                        .forEach(id ->
+                                recoveredEnds.put(id, real.recoveredEnd(id).endOffset()));
                 opened.accept(logs);
             } catch (IOException broken) {
                 throw new UncheckedIOException(broken);
@@ -274,6 +279,11 @@ final class SimulatedDisk {
             return logs.durableEnd(id);
         }
         return durableEnds.getOrDefault(id, 0L);
+    }
+
+    /** Where the log ended at the latest start; 0 if there was none. */
+    long recoveredEnd(TopicIdPartition id) {
+        return recoveredEnds.getOrDefault(id, 0L);
     }
 
     /** For people: what a power cut now would leave of the partition. */

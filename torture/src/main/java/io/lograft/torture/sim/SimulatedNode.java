@@ -10,7 +10,6 @@ import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.UnsyncedFate;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
-import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.ReplicaPeek;
@@ -76,6 +75,7 @@ final class SimulatedNode {
     private BrokerLifecycle lifecycle;
     private RemoteStorage remote;
     private NodeMemory memory;
+    private SimNetServer clientPort;
     private List<SimLoop> dataLoops = List.of();
     private String incarnation;
     private boolean serving;
@@ -122,7 +122,7 @@ final class SimulatedNode {
         return memory;
     }
 
-    /** Whether the node answers clients. */
+    /** Whether the node answers clients, and has not begun to shut down. */
     boolean isServing() {
         return serving && node.isAlive();
     }
@@ -174,6 +174,20 @@ final class SimulatedNode {
         disk.losePower(UnsyncedFate.values()[rng.nextInt(UnsyncedFate.values().length)]);
         node.crash();
         gone();
+    }
+
+    /**
+     * Begins a graceful shutdown of a node that serves. Neither task runs if the process dies first.
+     *
+     * @param onLeft runs when the broker has left the cluster
+     * @param exit runs when the logs are closed, and must end the process
+     */
+    void shutDown(Runnable onLeft, Runnable exit) {
+        serving = false;
+        new GracefulShutdown(cluster, node, disk.real(), exit).start(lifecycle, () -> {
+            onLeft.run();
+            clientPort.close();
+        });
     }
 
     void restart() {
@@ -253,7 +267,7 @@ final class SimulatedNode {
                 node.rng("broker"),
                 // The response pool is small enough that fetches wait for each other.
                 new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES),
-                Authorizer.ALLOW_ALL,
+                cluster.authorizer(this::image),
                 UnaryOperator.identity(),
                 BrokerPlatform.Observers.NONE);
     }
@@ -295,7 +309,7 @@ final class SimulatedNode {
         OpenBroker broker = lifecycle.open(store, List.of(disk.real()), new LiveOptions(options, () -> {}));
         dataPlane = broker.dataPlane();
         memory = platform.memory();
-        SimNetServer clientPort = cluster.network().server(node, clientAddress(), dataLoops);
+        clientPort = cluster.network().server(node, clientAddress(), dataLoops);
         broker.serveGrpc(clientPort, Listener.DEFAULT);
         AcceptedConnection.serve(clientPort, broker.kafka().apply(Listener.DEFAULT));
         clientPort.start();

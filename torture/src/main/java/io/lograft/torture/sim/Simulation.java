@@ -35,13 +35,13 @@ record Simulation(
             "",
             "",
             RecordWorkload::plan,
-            (scheduler, faults) -> new RecordWorkload(new SimulatedCluster(scheduler, false), faults, false));
+            (scheduler, faults) -> new RecordWorkload(scheduler, faults, false));
     static final Simulation KAFKA = new Simulation(
             List.of("--kafka"),
             "kafka-",
             "Use clients of Kafka's protocol; with --transactions, of transaction version 1.",
             RecordWorkload::plan,
-            (scheduler, faults) -> new RecordWorkload(new SimulatedCluster(scheduler, true), faults, true));
+            (scheduler, faults) -> new RecordWorkload(scheduler, faults, true));
     static final List<Simulation> ALL = List.of(
             PLAIN,
             KAFKA,
@@ -74,16 +74,20 @@ record Simulation(
                     "queue-",
                     "Run the workers of a queue and check its rules.",
                     QueueWorkload::plan,
-                    QueueWorkload::new));
+                    QueueWorkload::new),
+            new Simulation(
+                    List.of("--operations"),
+                    "operations-",
+                    "Run graceful shutdowns and a rolling restart, with ACLs, a quota and schema validation.",
+                    OperationsWorkload::plan,
+                    OperationsWorkload::new));
 
     /** What a workload does in one seed. */
     interface Script {
         /** Throws {@link SimFailure} at the first violation. */
         void run();
 
-        List<SimulatedCluster> clusters();
-
-        /** The counts that only the workload knows. The driver adds those of the clusters. */
+        /** All counts except that of the events. */
         Coverage coverage();
     }
 
@@ -161,15 +165,8 @@ record Simulation(
             script.run();
         } catch (SimFailure failure) {
             violation = Violation.of(failure);
-            if (violation.text().startsWith("not so within")) {
-                // An invariant describes its cluster when it fails, but the scheduler's time limit knows no cluster.
-                script.clusters().forEach(SimulatedCluster::describe);
-                violation = Violation.of(
-                        scheduler.failure(violation.text().lines().findFirst().orElseThrow(), null));
-            }
         }
-        Coverage coverage =
-                script.clusters().stream().map(SimulatedCluster::coverage).reduce(script.coverage(), Coverage::plus);
-        return new Outcome(seed, coverage.plus(Coverage.ofEvents(scheduler.executed())), scheduler.digest(), violation);
+        Coverage coverage = script.coverage().plus(Coverage.ofEvents(scheduler.executed()));
+        return new Outcome(seed, coverage, scheduler.digest(), violation);
     }
 }

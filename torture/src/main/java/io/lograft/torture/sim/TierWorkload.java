@@ -51,11 +51,6 @@ final class TierWorkload implements Simulation.Script {
     }
 
     @Override
-    public List<SimulatedCluster> clusters() {
-        return List.of(region.cluster());
-    }
-
-    @Override
     public Coverage coverage() {
         return region.coverage();
     }

@@ -3,20 +3,10 @@ package io.lograft.torture.sim;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.proto.Rpc;
-import io.lograft.proto.v1.AlterConfigRequest;
-import io.lograft.proto.v1.AlterConfigResponse;
-import io.lograft.proto.v1.ConfigResource;
-import io.lograft.proto.v1.CreateTopicRequest;
-import io.lograft.proto.v1.CreateTopicResponse;
-import io.lograft.proto.v1.FindCoordinatorRequest;
-import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.torture.sim.kafka.ClientHost;
 import io.lograft.torture.sim.kafka.ClientRelease;
 import io.lograft.torture.sim.kafka.LogFacts;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,7 +24,7 @@ final class TransactionWorkload implements Simulation.Script {
     private final TransactionHistory history;
     private final TransactionalReplicas replicas;
     private final SimulatedClient admin;
-    private final RetryingCalls calls;
+    private final Operator operator;
     private final FaultInjector injector;
     private final List<Fault> faults;
     private final boolean kafka;
@@ -47,8 +37,8 @@ final class TransactionWorkload implements Simulation.Script {
         cluster = new SimulatedCluster(scheduler, kafka);
         history = new TransactionHistory(cluster);
         replicas = new TransactionalReplicas(cluster, history);
-        admin = new SimulatedClient(cluster, "admin");
-        calls = new RetryingCalls(cluster, admin);
+        operator = Operator.of(cluster, "admin");
+        admin = operator.client();
         injector = new FaultInjector(
                 cluster,
                 new TopicAdmin(admin, PARTITIONS, Simulation.NODES),
@@ -66,15 +56,10 @@ final class TransactionWorkload implements Simulation.Script {
         return FaultPlan.of(seed, Simulation.NODES, FAULTY_MS);
     }
 
-    @Override
-    public List<SimulatedCluster> clusters() {
-        return List.of(cluster);
-    }
-
     /** Acknowledged batches and ELR elections are not counted. */
     @Override
     public Coverage coverage() {
-        return Coverage.ofWorkload(
+        return cluster.coverage(
                 history.batches(), 0, history.acknowledgedRecords(), history.readRecords(), cluster.leaderEpochs(), 0);
     }
 
@@ -164,32 +149,12 @@ final class TransactionWorkload implements Simulation.Script {
     }
 
     private TopicId createTopics() {
-        Map<String, String> configs = new TreeMap<>(Map.of("segment.ms", "700"));
-        configs.putAll((isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile()).topicConfigs());
-        CreateTopicRequest main = CreateTopicRequest.newBuilder()
-                .setName(Workload.TOPIC)
-                .setPartitions(PARTITIONS)
-                .setReplicationFactor(3)
-                .putAllConfigs(configs)
-                .build();
-        calls.await(
-                Rpc.ALTER_CONFIG,
-                AlterConfigRequest.newBuilder()
-                        .setResource(ConfigResource.newBuilder().setCluster(true))
-                        .putSet("offsets.topic.num.partitions", "1")
-                        .build(),
-                AlterConfigResponse::getError);
-        calls.await(Rpc.CREATE_TOPIC, main, CreateTopicResponse::getError);
-        calls.await(
-                Rpc.CREATE_TOPIC,
-                main.toBuilder().setName(Copier.TOPIC).setPartitions(1).build(),
-                CreateTopicResponse::getError);
-        calls.await(
-                Rpc.FIND_COORDINATOR,
-                FindCoordinatorRequest.newBuilder().setGroup("any").build(),
-                FindCoordinatorResponse::getError);
+        operator.useOneOffsetsPartition();
+        TopicId topic = operator.createTopic(Workload.TOPIC, PARTITIONS, operator.transactionalConfigs());
+        operator.createTopic(Copier.TOPIC, operator.transactionalConfigs());
+        operator.createOffsetsTopic();
         scheduler.runUntil("all brokers know the topics", cluster::isHealed, Simulation.WAIT_MS);
-        return cluster.newestImage().topic(Workload.TOPIC).id();
+        return topic;
     }
 
     /** Starts over now and then, to read from disk. */

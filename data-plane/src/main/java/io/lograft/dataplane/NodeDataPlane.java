@@ -50,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,7 +73,10 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
     private final NodeTransactions transactions;
     private final Map<TopicIdPartition, Leadership> leaderships = new ConcurrentHashMap<>();
     private final Map<String, ShardHost<?>> hosts = new ConcurrentHashMap<>();
-    private final Set<LeaderLink> leaderLinks = ConcurrentHashMap.newKeySet();
+
+    /** In the order of their arrival, so that a simulated shutdown repeats exactly. */
+    private final Set<LeaderLink> leaderLinks = new CopyOnWriteArraySet<>();
+
     private volatile Map<Integer, BrokerPeer> brokers = Map.of();
 
     /** As below, with the defaults for consumer groups. */

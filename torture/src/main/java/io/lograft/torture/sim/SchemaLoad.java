@@ -81,6 +81,7 @@ final class SchemaLoad implements StreamWriter.Source {
         operator.calls()
                 .call(Rpc.REGISTER_SCHEMA, registration(TOPIC, fields), RegisterSchemaResponse::getError, response -> {
                     versions.add(new Version(idOf(response), fields));
+                    cluster.scheduler().note("schema version " + fields + " is registered");
                     writer.writeNow();
                     operator.client().loop().schedule(rng.between(100, 1_200), this::evolve);
                 });
@@ -141,6 +142,7 @@ final class SchemaLoad implements StreamWriter.Source {
 
     @Override
     public void onResult(RecordBatch batch, ErrorCode code, String message) {
+
         if (code != ErrorCode.NONE && !code.retriable() && !invalid.containsKey(batch.crc())) {
             throw cluster.violated("ValidIsAccepted", "a valid batch was refused with " + code + ": " + message);
         }

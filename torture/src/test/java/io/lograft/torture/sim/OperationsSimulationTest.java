@@ -10,12 +10,7 @@ final class OperationsSimulationTest {
     /** Seed 5 has Kafka clients, and seed 6 has {@code flush=async}. */
     @Test
     void shutdownsRightsQuotasAndSchemasKeepTheirInvariants() {
-        assertEquals(0, SimMain.run("--operations", "--seeds", "5..6", "--threads", "1", "--no-shrink"));
-    }
-
-    @Test
-    void aSeedRepeatsExactly() {
-        assertEquals(0, SimMain.run("--operations", "--seeds", "3", "--twice", "--no-shrink"));
+        assertEquals(0, SimMain.run("--operations", "--seeds", "5..6", "--no-shrink"));
     }
 
     @Test

@@ -57,6 +57,11 @@ class SimulationTest {
     }
 
     @Test
+    void gracefulShutdownsRepeatExactly() {
+        assertEquals(0, SimMain.run("--operations", "--seeds", "2", "--twice", "--no-shrink"));
+    }
+
+    @Test
     void aRangeOfSeedsIsReadAsItIsWritten() {
         assertEquals(new SeedRange(3, 9), SeedRange.parse("3..9"));
         assertEquals(new SeedRange(5, 5), SeedRange.parse("5"));

@@ -7,25 +7,19 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.metadata.v1.PartitionMirror;
 import io.lograft.proto.metadata.v1.TopicMirror;
-import io.lograft.proto.v1.AlterConfigRequest;
-import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.AlterLinkRequest;
 import io.lograft.proto.v1.AlterLinkResponse;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CommitOffsetsResponse;
-import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateLinkRequest;
 import io.lograft.proto.v1.CreateLinkResponse;
-import io.lograft.proto.v1.CreateTopicRequest;
-import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
 import io.lograft.proto.v1.ElectLeadersRequest;
@@ -33,18 +27,14 @@ import io.lograft.proto.v1.ElectLeadersResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
-import io.lograft.proto.v1.FindCoordinatorRequest;
-import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.proto.v1.PromoteLinkResponse;
 import io.lograft.proto.v1.TopicPartitions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,15 +43,14 @@ import org.jspecify.annotations.NullMarked;
 /** A linked or tiered cluster, with its administrator and an application that writes plain records and commits offsets. */
 @NullMarked
 final class Region {
-    static final int PARTITIONS = TransactionSimulation.PARTITIONS;
+    static final int PARTITIONS = TransactionWorkload.PARTITIONS;
     private static final String LINK = "link";
-    private static final long WAIT_MS = 120_000;
 
     private final SimulatedCluster cluster;
     private final SimScheduler scheduler;
     private final byte writer;
     private final SimulatedClient client;
-    private final RetryingCalls calls;
+    private final Operator operator;
     private final LinkInvariants invariants;
     private final SimRng rng;
     private final List<FaultInjector> injectors = new ArrayList<>();
@@ -75,8 +64,8 @@ final class Region {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.writer = (byte) name;
-        this.client = new SimulatedClient(cluster, name + "-client");
-        this.calls = new RetryingCalls(cluster, client);
+        this.operator = Operator.of(cluster, name + "-client");
+        this.client = operator.client();
         this.invariants = new LinkInvariants(cluster, writer);
         this.rng = scheduler.rng("region " + name);
     }
@@ -89,6 +78,10 @@ final class Region {
         return invariants;
     }
 
+    Operator operator() {
+        return operator;
+    }
+
     int acknowledged() {
         return acknowledged;
     }
@@ -96,17 +89,8 @@ final class Region {
     void start() {
         cluster.start();
         await("Progress", cluster::isHealed);
-        call(
-                Rpc.ALTER_CONFIG,
-                AlterConfigRequest.newBuilder()
-                        .setResource(ConfigResource.newBuilder().setCluster(true))
-                        .putSet("offsets.topic.num.partitions", "1")
-                        .build(),
-                AlterConfigResponse::getError);
-        call(
-                Rpc.FIND_COORDINATOR,
-                FindCoordinatorRequest.newBuilder().setGroup("any").build(),
-                FindCoordinatorResponse::getError);
+        operator.useOneOffsetsPartition();
+        operator.createOffsetsTopic();
         client.loop().execute(this::write);
     }
 
@@ -115,19 +99,9 @@ final class Region {
     }
 
     void createTopic(Map<String, String> settings) {
-        Map<String, String> configs = new TreeMap<>(Map.of("segment.ms", "700"));
-        configs.putAll((TransactionSimulation.isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile())
-                .topicConfigs());
+        Map<String, String> configs = operator.transactionalConfigs();
         configs.putAll(settings);
-        call(
-                Rpc.CREATE_TOPIC,
-                CreateTopicRequest.newBuilder()
-                        .setName(Workload.TOPIC)
-                        .setPartitions(PARTITIONS)
-                        .setReplicationFactor(3)
-                        .putAllConfigs(configs)
-                        .build(),
-                CreateTopicResponse::getError);
+        operator.createTopic(Workload.TOPIC, PARTITIONS, configs);
         await("Progress", cluster::isHealed);
     }
 
@@ -198,14 +172,12 @@ final class Region {
     void acceptLoss() {
         await("Progress", () -> cluster.nodes().stream().allMatch(node -> node.isInService(cluster.newestImage())));
         // The region's own client may have been killed with the nodes.
-        SimulatedClient operator = new SimulatedClient(cluster, (char) writer + "-operator");
-        ElectLeadersRequest request =
-                ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
-        List<ElectLeadersResponse> response = new ArrayList<>();
-        operator.loop()
-                .execute(() -> new RetryingCalls(cluster, operator)
-                        .call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, response::add));
-        scheduler.runUntil("the loss is accepted", () -> !response.isEmpty(), WAIT_MS);
+        Operator.of(cluster, (char) writer + "-operator")
+                .calls()
+                .await(
+                        Rpc.ELECT_LEADERS,
+                        ElectLeadersRequest.newBuilder().setAcceptLoss(true).build(),
+                        ElectLeadersResponse::getError);
     }
 
     void inject(List<Fault> faults) {
@@ -254,15 +226,18 @@ final class Region {
                         List.of());
             }
             unanswered++;
-            calls.produce(
-                    "",
-                    partitions().get(rng.nextInt(PARTITIONS)),
-                    ByteString.copyFrom(batch.build(
-                            BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE)),
-                    code -> {
-                        unanswered--;
-                        acknowledged += code == ErrorCode.NONE ? 1 : 0;
-                    });
+            operator.calls()
+                    .produce(
+                            "",
+                            partitions().get(rng.nextInt(PARTITIONS)),
+                            ByteString.copyFrom(batch.build(
+                                    BatchLayout.NO_PRODUCER_ID,
+                                    BatchLayout.NO_PRODUCER_EPOCH,
+                                    BatchLayout.NO_SEQUENCE)),
+                            code -> {
+                                unanswered--;
+                                acknowledged += code == ErrorCode.NONE ? 1 : 0;
+                            });
         }
         client.loop().schedule(hurrying ? 5 : rng.between(10, 150), this::write);
     }
@@ -298,44 +273,16 @@ final class Region {
     }
 
     <Q, P> P call(CallType<Q, P> type, Q request, Function<P, Error> error) {
-        List<P> response = new ArrayList<>();
-        client.loop().execute(() -> calls.call(type, request, error, response::add));
-        scheduler.runUntil(type.name() + " is answered", () -> !response.isEmpty(), WAIT_MS);
-        return response.get(0);
+        return operator.calls().await(type, request, error);
     }
 
     void await(String invariant, BooleanSupplier condition) {
-        long deadlineMs = scheduler.nowMs() + WAIT_MS;
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nowMs() > deadlineMs) {
-                throw invariants.violated(
-                        invariant,
-                        "not within " + WAIT_MS + " ms; the topic ends at " + ends() + " and has " + mirror());
-            }
-            scheduler.runFor(100);
-        }
+        cluster.await(invariant, condition, () -> "the topic ends at " + ends() + " and has " + mirror());
     }
 
     /** Committed batches are the copied ones. */
-    Coverage coverage(long events) {
-        Map<Fault.Kind, Integer> done = new EnumMap<>(Fault.Kind.class);
-        injectors.forEach(injector -> injector.done().forEach((kind, count) -> done.merge(kind, count, Integer::sum)));
-        long leaderEpochs = cluster.newestImage().topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .mapToLong(PartitionImage::leaderEpoch)
-                .sum();
-        return new Coverage(
-                events,
-                done,
-                invariants.copiedBatches(),
-                acknowledged,
-                0,
-                invariants.readRecords(),
-                leaderEpochs,
-                cluster.nodes().stream().mapToLong(SimulatedNode::truncations).sum(),
-                0,
-                0,
-                0,
-                cluster.quorum().snapshots());
+    Coverage coverage() {
+        return cluster.coverage(
+                invariants.copiedBatches(), acknowledged, 0, invariants.readRecords(), cluster.leaderEpochs(), 0);
     }
 }

@@ -1,7 +1,6 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.ErrorCode;
-import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.ReplicaState;
@@ -12,8 +11,6 @@ import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
-import io.lograft.proto.v1.CreateTopicRequest;
-import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
 import io.lograft.proto.v1.QueueStart;
@@ -33,16 +30,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** One seed of a queue with dead letters, and by seed with key order, backoff or a delivery limit, under faults. {@link QueueHistory} has its invariants. */
 @NullMarked
-final class QueueSimulation {
+final class QueueWorkload implements Simulation.Script {
     static final String QUEUE = "workers";
     static final QueueStart START =
             QueueStart.newBuilder().setQueue(QUEUE).setTopic(Workload.TOPIC).build();
@@ -56,9 +51,11 @@ final class QueueSimulation {
 
     private final SimScheduler scheduler;
     private final Region region;
+    private final List<Fault> faults;
     private final QueueHistory history = new QueueHistory();
 
-    private QueueSimulation(SimScheduler scheduler) {
+    QueueWorkload(SimScheduler scheduler, List<Fault> faults) {
+        this.faults = faults;
         this.scheduler = scheduler;
         this.region = new Region(new SimulatedCluster(scheduler, false), 'q');
     }
@@ -75,23 +72,13 @@ final class QueueSimulation {
                 .toList();
     }
 
-    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
-        SimScheduler scheduler = new SimScheduler(seed);
-        if (trace != null) {
-            scheduler.traceTo(trace);
-        }
-        QueueSimulation simulation = new QueueSimulation(scheduler);
-        Simulation.Violation violation = null;
-        try {
-            simulation.run(faults);
-        } catch (SimFailure failure) {
-            violation = Simulation.Violation.of(failure);
-        }
-        return new Simulation.Outcome(
-                seed, simulation.region.coverage(scheduler.executed()), scheduler.digest(), violation);
+    @Override
+    public Coverage coverage() {
+        return region.coverage();
     }
 
-    private void run(List<Fault> faults) {
+    @Override
+    public void run() {
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
         create();
@@ -179,15 +166,7 @@ final class QueueSimulation {
     private void create() {
         region.createTopic(
                 Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "flush", "ack"));
-        region.call(
-                Rpc.CREATE_TOPIC,
-                CreateTopicRequest.newBuilder()
-                        .setName(DEAD)
-                        .setPartitions(1)
-                        .setReplicationFactor(Simulation.NODES)
-                        .putConfigs(QueueSettings.DEAD_LETTER_CONSENT, "true")
-                        .build(),
-                CreateTopicResponse::getError);
+        region.operator().createTopic(DEAD, Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true"));
         Map<String, String> limit =
                 hasLimit() ? Map.of(QueueSettings.DELIVERY_LIMIT, hasKeyOrder() ? "3" : "8") : Map.of();
         region.call(

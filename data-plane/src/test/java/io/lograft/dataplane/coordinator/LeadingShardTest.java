@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.api.LeaderHint;
@@ -157,7 +158,12 @@ class LeadingShardTest {
         submit("a", (image, nowMs) -> {
             throw new IllegalStateException("a defect");
         });
+
+        // A node survives it, but a simulation must not.
+        SimFailure failure = assertThrows(SimFailure.class, scheduler::run);
         scheduler.run();
+
+        assertEquals("a defect", failure.getCause().getCause().getMessage());
         assertEquals(List.of("a: UNKNOWN"), events);
     }
 

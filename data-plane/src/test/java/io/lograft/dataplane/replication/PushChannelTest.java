@@ -207,7 +207,7 @@ final class PushChannelTest {
             return (ReplicaLog) Proxy.newProxyInstance(
                     ReplicaLog.class.getClassLoader(), new Class<?>[] {ReplicaLog.class}, (log, method, arguments) -> {
                         return switch (method.getName()) {
-                            case "startOffset", "localLogStartOffset", "uploadedEndOffset" -> 0L;
+                            case "logStartOffset", "localLogStartOffset", "uploadedEndOffset" -> 0L;
                             case "endOffset" -> 10L;
                             case "inTailCache" -> bytesOnDisk == 0;
                             case "read" -> read((ReplicaLog.ReadCallback) arguments[3]);

@@ -33,7 +33,8 @@ final class SerialAppendsTest {
     void aFullQueueRefusesAppendsUntilItIsEmpty() throws IOException {
         assertThrows(IOException.class, () -> {
             for (int i = 0; i < 1_000; i++) {
-                assertFalse(append().isDone());
+                CompletableFuture<?> reply = append();
+                assertFalse(reply.isDone(), reply::toString);
             }
         });
         assertEquals(1, received.size());

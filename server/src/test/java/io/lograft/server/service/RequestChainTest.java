@@ -22,14 +22,17 @@ import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.JoinRequest;
+import io.lograft.proto.v1.LinkServiceGrpc;
 import io.lograft.proto.v1.ListOffsetsPartition;
 import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.MemberStart;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
+import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.Subscribe;
 import io.lograft.proto.v1.TransactionServiceGrpc;
 import io.lograft.proto.v1.WatchMetadataRequest;
+import io.lograft.server.assembly.TestFeatures;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +47,15 @@ class RequestChainTest {
     @Test
     void everyCallOfThePublicApiPassesTheChain() {
         bench.quotas = (caller, kind, bytes) -> false;
+        bench.api = TestFeatures::install;
         bench.serve();
         List<MethodDescriptor<?, ?>> calls = Stream.of(
                         AdminServiceGrpc.getServiceDescriptor(),
                         ClusterServiceGrpc.getServiceDescriptor(),
                         GroupServiceGrpc.getServiceDescriptor(),
                         TransactionServiceGrpc.getServiceDescriptor(),
+                        SchemaServiceGrpc.getServiceDescriptor(),
+                        LinkServiceGrpc.getServiceDescriptor(),
                         BatchLogServiceGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)

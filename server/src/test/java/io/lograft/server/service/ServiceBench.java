@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** A node with fake partitions and controller, and a client that talks to it, over the simulated network. */
 final class ServiceBench implements RequestListener {
@@ -51,6 +52,7 @@ final class ServiceBench implements RequestListener {
     final MetadataView view = new MetadataView(intake);
     Authorizer authorizer = Authorizer.ALLOW_ALL;
     Quotas quotas = Quotas.UNLIMITED;
+    Function<BrokerCore, BrokerApi> api = core -> new BrokerApi(core, new BrokerExtensions());
     final Map<RequestKind, List<ErrorCode>> answered = new EnumMap<>(RequestKind.class);
     private final SimNode client = new SimNode(scheduler, "client");
     private final SimLoop clientLoop = client.newLoop("client");
@@ -70,11 +72,7 @@ final class ServiceBench implements RequestListener {
                 () -> List.of(1, 2, 3),
                 () -> List.of(1, 2, 3));
         SimNetServer server = network.server(node, address, List.of(nodeLoop));
-        new GrpcFrontEnd(
-                        new BrokerApi(
-                                BrokerCore.of(chain, dataPlane, cluster, intake, intake, intake),
-                                new BrokerExtensions()),
-                        Listener.DEFAULT)
+        new GrpcFrontEnd(api.apply(BrokerCore.of(chain, dataPlane, cluster, intake, intake, intake)), Listener.DEFAULT)
                 .serveClients(server);
         server.start();
     }

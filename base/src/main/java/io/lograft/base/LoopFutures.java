@@ -77,8 +77,9 @@ public final class LoopFutures {
             Collection<T> items, int atOnce, Function<T, CompletableFuture<?>> step) {
         CompletableFuture<Void> result = done();
         for (List<T> part : Chunks.of(items, atOnce)) {
-            result = result.thenCompose(nothing ->
-                    allDone(part.stream().<CompletableFuture<?>>map(step).toList()));
+            result = result.thenCompose(nothing -> allDone(part.stream()
+                    .map(item -> attempt(() -> step.apply(item).thenRun(() -> {})))
+                    .toList()));
         }
         return result;
     }

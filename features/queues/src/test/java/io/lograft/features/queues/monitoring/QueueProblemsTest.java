@@ -28,6 +28,40 @@ final class QueueProblemsTest {
         assertEquals(List.of(), lookFor(40_000));
     }
 
+    @Test
+    void aLeaderThatAnswersAgainShowsNoLoss() {
+        queue = withDiscarded(7);
+        lookFor(20_000);
+        queue = new QueueStatus("q", "t", List.of(), 0, 1);
+        lookFor(20_000);
+        queue = withDiscarded(7);
+        assertEquals(List.of(), lookFor(20_000));
+    }
+
+    @Test
+    void failingAndBlockedRecordsDegradeTheClusterButAllowARestart() {
+        QueuePartition.Builder partition = QueuePartition.newBuilder().setProblem("why");
+        queue = new QueueStatus("q", "t", List.of(partition.build()), 0, 0);
+        assertEquals(List.of("queue-blocked DEGRADED false"), findings());
+        queue = new QueueStatus(
+                "q", "t", List.of(partition.setProblemIsFailing(true).build()), 0, 0);
+        assertEquals(List.of("queue-records-failing DEGRADED false"), findings());
+    }
+
+    @Test
+    void recordsThatWaitForMoreThanFiveMinutesAreAHint() {
+        queue = new QueueStatus("q", "t", List.of(), 300_000, 0);
+        assertEquals(List.of(), findings());
+        queue = new QueueStatus("q", "t", List.of(), 300_001, 0);
+        assertEquals(List.of("queue-records-waiting HINT false"), findings());
+    }
+
+    private List<String> findings() {
+        return problems.look()
+                .map(found -> found.kind() + " " + found.severity() + " " + found.blocksRestart())
+                .toList();
+    }
+
     /** Looks as often as a broker does, and returns the last findings. */
     private List<Finding> lookFor(long ms) {
         for (long passed = 0; passed < ms; passed += 10_000) {

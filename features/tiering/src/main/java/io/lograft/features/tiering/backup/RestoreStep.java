@@ -39,6 +39,9 @@ final class RestoreStep {
     private static final long LEADER_POLL_MS = 100;
     private static final int GROUPS_AT_ONCE = 32;
 
+    /** Far more than the few dozen extents of a page take. */
+    private static final int PAGE_BYTES_MAX = 1 << 20;
+
     private final TierCluster cluster;
     private final RestoreSource source;
     private final MetadataBackup metadata;
@@ -67,8 +70,7 @@ final class RestoreStep {
         } catch (InvalidProtocolBufferException malformed) {
             throw new LograftException(ErrorCode.INVALID_REQUEST, FOREIGN_CURSOR, malformed);
         }
-        if (cursor.getManifest().getExtentsList().stream()
-                .anyMatch(extent -> extent.getPosition() < 0 || extent.getLength() <= 0)) {
+        if (!isPossible(cursor)) {
             throw new LograftException(ErrorCode.INVALID_REQUEST, FOREIGN_CURSOR);
         }
         boolean first = request.getCursor().isEmpty();
@@ -76,6 +78,22 @@ final class RestoreStep {
                 cluster.node().storage().bucket(cluster.node().stores().apply(request.getFrom()), cluster.loop());
         return RestoreSource.read(bucket, request.getFrom(), first)
                 .thenCompose(source -> new RestoreStep(cluster, source, request, cursor).start(first));
+    }
+
+    /** The client carries the cursor, and its numbers become leader epochs, offsets and the sizes of buffers. */
+    private static boolean isPossible(RestoreCursor cursor) {
+        Manifest manifest = cursor.getManifest();
+        return isPossible(manifest.getLeaderEpoch(), manifest.getEndOffset())
+                && cursor.getPartitionsList().stream()
+                        .allMatch(partition -> isPossible(partition.getLeaderEpoch(), partition.getEndOffset()))
+                && manifest.getExtentsList().stream()
+                        .allMatch(extent -> extent.getPosition() >= 0
+                                && extent.getLength() > 0
+                                && (extent.getLevel() == 0 || extent.getLength() <= PAGE_BYTES_MAX));
+    }
+
+    private static boolean isPossible(int leaderEpoch, long endOffset) {
+        return leaderEpoch >= 0 && leaderEpoch < Integer.MAX_VALUE && endOffset >= 0;
     }
 
     private static MetadataBackup selected(MetadataBackup all, RestoreRequest request) {

@@ -21,5 +21,11 @@
       <groupId>io.lograft</groupId>
       <artifactId>lograft-schema</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -91,7 +91,13 @@ public final class RestRegistry implements SchemaRegistry {
         if (version > 0) {
             body.put("version", version);
         }
-        return call(path(subject) + "/versions", body).path("id").asInt();
+        int id = call(path(subject) + "/versions", body).path("id").asInt(-1);
+        if (id < 0) {
+            throw new LograftException(
+                    ErrorCode.UNREACHABLE,
+                    "the schema registry returned no ID for subject " + Values.shown(subject) + "; check its URL");
+        }
+        return id;
     }
 
     private static ObjectNode body(Schema schema) {

@@ -17,5 +17,11 @@
       <groupId>io.lograft</groupId>
       <artifactId>lograft-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -27,7 +27,10 @@ final class RemoteRetentionTest {
                     case "highWatermark" -> highWatermark;
                     case "tiered" -> Optional.of(log(TieredLog.class, highWatermark));
                     case "bytesFrom" -> 50L;
-                    case "advanceStartOffset" -> logStart = (long) arguments[0];
+                    case "advanceStartOffset" -> {
+                        logStart = (long) arguments[0];
+                        yield null;
+                    }
                     default -> throw new AssertionError(method);
                 }));
     }

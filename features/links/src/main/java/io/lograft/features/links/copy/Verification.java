@@ -106,6 +106,13 @@ record Verification(Source source, Source.Partition partition) {
         return read(offset, bytes).thenCompose(fetched -> {
             List<RecordBatch> batches = SourceBatches.of(fetched);
             first(batches, offset);
+            long next = batches.get(batches.size() - 1).nextOffset();
+            if (next <= offset) {
+                throw new LograftException(
+                        ErrorCode.CORRUPT_BATCH,
+                        "the source answered a read from offset " + offset + " with batches that end at " + next
+                                + "; check the source's log for damage");
+            }
             for (RecordBatch batch : batches) {
                 CopyTail.Open open = unseen.get(tail.localId(batch.producerId()));
                 if (open != null
@@ -115,7 +122,7 @@ record Verification(Source source, Source.Partition partition) {
                     unseen.remove(open.producerId());
                 }
             }
-            return scan(tail, unseen, batches.get(batches.size() - 1).nextOffset(), SCAN_BYTES);
+            return scan(tail, unseen, next, SCAN_BYTES);
         });
     }
 

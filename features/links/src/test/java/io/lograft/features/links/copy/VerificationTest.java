@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.sim.Refusals;
 import io.lograft.base.sim.TestLoop;
 import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.dataplane.api.Mirroring;
@@ -89,6 +90,19 @@ final class VerificationTest {
         source.bounds.put(Source.Bound.START, 10L);
         source.epochEnd = new Source.EpochEnd(0, 0);
         assertEquals(new Verification.Result(10, false), check());
+    }
+
+    @Test
+    void aScanThatMakesNoProgressEnds() {
+        ActiveProducer open = ActiveProducer.newBuilder()
+                .setProducerId(6 | Mirroring.PRODUCER_BIT)
+                .setTransactionStartOffset(6)
+                .build();
+        source.fetched = FakeSource.fetched(10, FakeSource.batch(2, 2, 7, 500));
+        CopyTail tail = new CopyTail(new MirrorLogs.Position(0, 10, 10, true, List.of(open), null), 1);
+
+        Refusals.assertRefused(
+                ErrorCode.CORRUPT_BATCH, "end at 4", () -> test.await(() -> verification.doomed(tail, 0)));
     }
 
     @Test

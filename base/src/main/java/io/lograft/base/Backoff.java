@@ -2,7 +2,7 @@ package io.lograft.base;
 
 /** How long to wait before the next attempt: doubling from {@code firstMs} to {@code maxMs}. Pure. */
 public record Backoff(long firstMs, long maxMs) {
-    private static final int DOUBLINGS_MAX = 20;
+    private static final int DOUBLINGS_MAX = 31;
 
     /** The wait after this many failures in a row (1 or more), in ms. */
     public long delayMs(int failures) {

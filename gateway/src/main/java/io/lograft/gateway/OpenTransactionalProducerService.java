@@ -50,7 +50,7 @@ final class OpenTransactionalProducerService
                     if (failed == null) {
                         response.setProducer(state);
                     } else {
-                        response.setError(Errors.of(failed));
+                        response.setError(Errors.of(failed, loop));
                     }
                     reply.reply(response.build());
                     gateway.listener()

@@ -39,13 +39,15 @@ final class PublishTransactionService implements CallAcceptor<PublishTransaction
         // The deadline completes only this dependent future, so the memory stays charged until the attempt ends.
         CompletableFuture<PublishTransactionResponse> outcome = gateway.admit(
                         plan.memoryBytes(), () -> new TransactionAttempt(gateway.of(loop, peer), plan, timeoutMs).run())
-                .exceptionally(PublishTransactionService::failure);
+                .exceptionally(failed -> failure(failed, loop));
         Timer deadline = loop.schedule(
                 timeoutMs,
-                () -> outcome.complete(failure(new LograftException(
-                        ErrorCode.UNKNOWN_OUTCOME,
-                        "the transaction did not end within timeout_ms=" + timeoutMs
-                                + ", and may still commit; repeat the same request"))));
+                () -> outcome.complete(failure(
+                        new LograftException(
+                                ErrorCode.UNKNOWN_OUTCOME,
+                                "the transaction did not end within timeout_ms=" + timeoutMs
+                                        + ", and may still commit; repeat the same request"),
+                        loop)));
         var unused = outcome.thenAccept(response -> {
             deadline.cancel();
             reply.reply(response);
@@ -57,9 +59,9 @@ final class PublishTransactionService implements CallAcceptor<PublishTransaction
         });
     }
 
-    private static PublishTransactionResponse failure(Throwable failed) {
+    private static PublishTransactionResponse failure(Throwable failed, EventLoop loop) {
         return PublishTransactionResponse.newBuilder()
-                .setError(Errors.of(failed))
+                .setError(Errors.of(failed, loop))
                 .build();
     }
 }

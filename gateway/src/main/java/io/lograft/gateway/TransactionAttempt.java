@@ -54,7 +54,7 @@ final class TransactionAttempt {
                 .thenCompose(this::write)
                 .thenCompose(written -> commit())
                 .exceptionallyCompose(failed -> {
-                    Error error = Errors.of(failed);
+                    Error error = Errors.of(failed, here.loop());
                     return error.getRetriable() ? CompletableFuture.failedFuture(failed) : abort(error);
                 });
     }

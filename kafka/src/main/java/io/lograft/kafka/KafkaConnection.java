@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Peer;
 import io.lograft.broker.login.Logins;
 import io.lograft.broker.login.Transport;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -295,11 +295,7 @@ final class KafkaConnection implements KafkaSession {
                     ? ResponseWriter.write(exchange.api, request.version(), exchange.correlationId, body)
                     : List.of();
         } catch (RuntimeException failure) {
-            onFailed(
-                    exchange,
-                    failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure);
+            onFailed(exchange, LoopFutures.unwrap(failure));
             return;
         }
         Errors error = request.firstError();

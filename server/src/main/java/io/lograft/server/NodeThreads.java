@@ -41,7 +41,7 @@ record NodeThreads(
                 new LoopThread("controller", clock, fatal),
                 new LoopThread("feed", clock, fatal),
                 new LoopThread("planner", clock, fatal),
-                new LoopThread("background", clock, fatal));
+                new LoopThread("features", clock, fatal));
     }
 
     void stop() {

@@ -5,9 +5,9 @@ import io.lograft.base.Clock;
 import io.lograft.base.Peer;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
-import io.lograft.broker.request.Pacer;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Throttler;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.QuotaKey;
 import io.lograft.proto.metadata.v1.QuotaLimit;
@@ -186,8 +186,8 @@ public final class ClientQuotas implements Quotas {
 
     private void pause(Caller caller, long delayMs) {
         if (delayMs > 0) {
-            pausedMs.add(Math.min(Pacer.DELAY_MAX_MS, delayMs));
-            caller.pacer().pause(Math.min(Pacer.DELAY_MAX_MS, delayMs));
+            pausedMs.add(Math.min(Throttler.DELAY_MAX_MS, delayMs));
+            caller.throttler().pause(Math.min(Throttler.DELAY_MAX_MS, delayMs));
         }
     }
 }

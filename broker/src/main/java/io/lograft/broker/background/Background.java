@@ -46,8 +46,11 @@ public record Background(
     public <Q, P> CompletableFuture<P> ask(int broker, CallType<Q, P> type, Q request) {
         BrokerImage known = image().broker(broker);
         if (known == null) {
-            return CompletableFuture.failedFuture(
-                    new LograftException(ErrorCode.NO_LEADER, "a group has no coordinator at the moment"));
+            return CompletableFuture.failedFuture(new LograftException(
+                    ErrorCode.NO_LEADER,
+                    broker < 0
+                            ? "a group has no coordinator at the moment"
+                            : "broker " + broker + " is not in this node's metadata; retry"));
         }
         CompletableFuture<P> result = new CompletableFuture<>();
         net.call(known.nodeAddress(), type, request, PEER_TIMEOUT_MS, loop, new CallHandler<>() {

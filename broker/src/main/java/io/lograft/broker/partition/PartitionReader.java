@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 
 /**
  * One read of one partition under a memory limit. It reserves memory before the data plane allocates any, holds none while it waits for records,
- * and brings its outcome to its owner's loop. Every front end and feature reads through it, and keeps its own scheduler.
+ * and brings its outcome to its owner's loop. Both front ends and the queues read through it, and keep their own schedulers.
  *
  * <p>The owner calls {@link #start} and {@link #cancel}. The data plane calls the other methods, on its own threads.
  */

@@ -8,8 +8,8 @@ import io.lograft.base.Peer;
  * @param peer the remote address and the authenticated principal
  * @param clientId chosen by the client, and not authenticated; empty if the protocol has none
  */
-public record Caller(Peer peer, Listener listener, String clientId, Pacer pacer) {
+public record Caller(Peer peer, Listener listener, String clientId, Throttler throttler) {
     public Caller(Peer peer, Listener listener, String clientId) {
-        this(peer, listener, clientId, Pacer.NONE);
+        this(peer, listener, clientId, Throttler.NONE);
     }
 }

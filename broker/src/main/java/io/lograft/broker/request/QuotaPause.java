@@ -5,7 +5,7 @@ import io.lograft.base.Timer;
 import org.jspecify.annotations.Nullable;
 
 /** The pause of one connection or stream that is over its quota. Owned by its loop. */
-public final class QuotaPause implements Pacer {
+public final class QuotaPause implements Throttler {
     private final EventLoop loop;
     private final Runnable onEnd;
     private @Nullable Timer timer;

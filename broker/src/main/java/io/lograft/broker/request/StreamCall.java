@@ -6,9 +6,9 @@ import io.lograft.base.LinkHandler;
 import io.lograft.base.StreamType;
 
 /** One row of the table of streams. The handler admits each of its requests to the chain. */
-public record StreamCall<Q, P>(StreamType<Q, P> type, Pacing pacing, Opener<Q, P> opener) {
+public record StreamCall<Q, P>(StreamType<Q, P> type, Throttling throttling, Opener<Q, P> opener) {
     /** What a caller's quota holds back. */
-    public enum Pacing {
+    public enum Throttling {
         /** Its requests. */
         REQUESTS,
         /** Its requests, and the records that it fetches. */

@@ -57,7 +57,7 @@ public final class AclGrant implements Callable<Integer> {
             String what = created
                     + (created == 1 ? " ACL" : " ACLs")
                     + (created == acls.size() ? "" : " (" + (acls.size() - created) + " existed)");
-            terminal.say(dryRun.told("added " + what, "add " + what));
+            terminal.say(dryRun.outcome("added " + what, "add " + what));
             AclText.print(acls, response.getEnforced(), output);
         }
         return ExitCode.DONE;

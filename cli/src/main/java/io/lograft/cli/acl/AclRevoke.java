@@ -61,7 +61,7 @@ public final class AclRevoke implements Callable<Integer> {
             String what = deleted.size()
                     + (deleted.size() == 1 ? " ACL" : " ACLs")
                     + (deleted.size() == acls.size() ? "" : " (" + (acls.size() - deleted.size()) + " did not exist)");
-            terminal.say(dryRun.told("removed " + what, "remove " + what));
+            terminal.say(dryRun.outcome("removed " + what, "remove " + what));
             AclText.print(deleted, enforced, output);
         }
         return ExitCode.DONE;

@@ -128,7 +128,7 @@ public final class Apply implements Callable<Integer> {
             }
         }
         String changes = counted(done.size(), "change");
-        terminal.say(done.isEmpty() ? "nothing to change" : dryRun.told("applied " + changes, "apply " + changes));
+        terminal.say(done.isEmpty() ? "nothing to change" : dryRun.outcome("applied " + changes, "apply " + changes));
         plan.notes().forEach(note -> terminal.say(Terminal.printable(note)));
         if (!plan.unlisted().isEmpty()) {
             terminal.say("the cluster has more than the files list; --prune --dry-run shows "

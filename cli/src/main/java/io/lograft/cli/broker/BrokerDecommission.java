@@ -47,8 +47,8 @@ public final class BrokerDecommission implements Callable<Integer> {
             broker.ask(admin, "decommissioned");
             if (broker.dryRun().isSet()) {
                 BalancePlan plan = admin.planBalance(List.of(broker.id())).join();
-                terminal.say(
-                        broker.dryRun().told("", "move " + before.replicas() + " replicas off broker " + broker.id()));
+                terminal.say(broker.dryRun()
+                        .outcome("", "move " + before.replicas() + " replicas off broker " + broker.id()));
                 BalanceReport.print(System.out, plan, broker.output().json());
                 return ExitCode.DONE;
             }

@@ -38,7 +38,7 @@ public final class BrokerDrain implements Callable<Integer> {
             broker.ask(connection.admin(), "drained");
             if (broker.dryRun().isSet() || !wait.waits()) {
                 terminal.say(broker.dryRun()
-                        .told(
+                        .outcome(
                                 "broker " + broker.id() + " is being drained; `lograft broker list` shows the progress",
                                 "take " + before.leaders() + " leaderships off broker " + broker.id()));
                 broker.print(brokers.one(broker.id()));

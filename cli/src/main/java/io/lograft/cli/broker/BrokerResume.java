@@ -40,13 +40,13 @@ public final class BrokerResume implements Callable<Integer> {
             int staying = before.broker().maintenance() == Maintenance.DECOMMISSIONED ? stay(admin) : 0;
             if (staying > 0) {
                 terminal.say(broker.dryRun()
-                        .told(
+                        .outcome(
                                 "kept the replicas of " + ReassignmentReport.partitions(staying) + " that were leaving",
                                 "keep the replicas of " + ReassignmentReport.partitions(staying)
                                         + " that are leaving"));
             }
             terminal.say(broker.dryRun()
-                    .told(
+                    .outcome(
                             "broker " + broker.id()
                                     + " is resumed; its leaderships return within minutes, or at once"
                                     + " with `lograft topic elect-leaders`",

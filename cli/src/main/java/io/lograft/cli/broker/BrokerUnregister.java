@@ -36,7 +36,7 @@ public final class BrokerUnregister implements Callable<Integer> {
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             (dryRun.isSet() ? admin.validateUnregistration(id) : admin.unregisterBroker(id)).join();
-            terminal.say(dryRun.told("unregistered broker " + id, "unregister broker " + id));
+            terminal.say(dryRun.outcome("unregistered broker " + id, "unregister broker " + id));
         }
         return ExitCode.DONE;
     }

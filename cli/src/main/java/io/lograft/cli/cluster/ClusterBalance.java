@@ -63,7 +63,7 @@ public final class ClusterBalance implements Callable<Integer> {
                 return ExitCode.DONE;
             }
             if (dryRun.isSet()) {
-                terminal.say(dryRun.told(
+                terminal.say(dryRun.outcome(
                         "",
                         "change "
                                 + ReassignmentReport.partitions(

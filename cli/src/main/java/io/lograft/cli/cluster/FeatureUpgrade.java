@@ -49,7 +49,7 @@ public final class FeatureUpgrade implements Callable<Integer> {
             terminal.say(
                     level == before.level()
                             ? "the feature level is " + level + ", the newest that the nodes support; nothing to do"
-                            : dryRun.told(
+                            : dryRun.outcome(
                                     "raised the feature level from " + before.level() + " to " + level,
                                     "raise the feature level from " + before.level() + " to " + level));
         }

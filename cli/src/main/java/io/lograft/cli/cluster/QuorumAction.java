@@ -45,7 +45,7 @@ final class QuorumAction {
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             if (dryRun.isSet()) {
                 connection.admin().validateQuorum(change).join();
-                terminal.say(dryRun.told(done, would));
+                terminal.say(dryRun.outcome(done, would));
             } else {
                 await(connection.admin(), change, done, terminal, timeoutSeconds * MS_PER_SECOND);
             }

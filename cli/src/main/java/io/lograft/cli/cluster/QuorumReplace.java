@@ -63,7 +63,7 @@ public final class QuorumReplace implements Callable<Integer> {
             if (dryRun.isSet()) {
                 admin.validateQuorum(voter ? QuorumChange.remove(id) : QuorumChange.add(id))
                         .join();
-                terminal.say(dryRun.told("", "replace voter " + id));
+                terminal.say(dryRun.outcome("", "replace voter " + id));
                 return ExitCode.DONE;
             }
             if (voter) {

@@ -43,7 +43,7 @@ final class ProfileDelete implements Callable<Integer> {
             profiles.without(name).save();
         }
         String what = "profile " + name + " from " + profiles.file();
-        Terminal.standard().say(dryRun.told("deleted " + what, "delete " + what));
+        Terminal.standard().say(dryRun.outcome("deleted " + what, "delete " + what));
         return ExitCode.DONE;
     }
 }

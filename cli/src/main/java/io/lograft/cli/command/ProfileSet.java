@@ -87,7 +87,7 @@ final class ProfileSet implements Callable<Integer> {
         }
         String what = "profile " + name + " in " + profiles.file();
         Terminal.standard()
-                .say(dryRun.told(
+                .say(dryRun.outcome(
                         (profiles.find(name) == null ? "made " : "changed ") + what + "; use it: --profile " + name,
                         (profiles.find(name) == null ? "make " : "change ") + what));
         return ExitCode.DONE;

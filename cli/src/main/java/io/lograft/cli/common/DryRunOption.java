@@ -12,7 +12,7 @@ public final class DryRunOption {
     }
 
     /** What to say: what was done, or what would have been. */
-    public String told(String done, String would) {
+    public String outcome(String done, String would) {
         return dryRun ? "dry run: would " + would + "; nothing was changed" : done;
     }
 }

@@ -48,7 +48,7 @@ final class ConfigChange {
         Terminal terminal = Terminal.standard();
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             send(connection, dryRun.isSet());
-            terminal.say(dryRun.told(owner + ": " + done("set ", "now at its default: "), would()));
+            terminal.say(dryRun.outcome(owner + ": " + done("set ", "now at its default: "), would()));
         }
     }
 

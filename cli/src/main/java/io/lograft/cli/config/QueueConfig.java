@@ -116,7 +116,7 @@ public final class QueueConfig implements Callable<Integer> {
             change.check(connection);
             NewTopic wanted = new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT, deadLetterSettings(admin));
             (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
-            terminal.say(dryRun.told(
+            terminal.say(dryRun.outcome(
                     "created topic " + topic, "create topic " + topic + ", and change the queue's settings"));
             return !dryRun.isSet();
         }

@@ -56,7 +56,7 @@ public final class ConnectConfig implements Callable<Integer> {
                     : ConnectorSettings.withDefaults(config);
             Settings.requireValid(config, client, output);
             if (dryRun.isSet()) {
-                Terminal.standard().say(dryRun.told("", "apply these settings"));
+                Terminal.standard().say(dryRun.outcome("", "apply these settings"));
             } else {
                 client.put(name, config);
             }

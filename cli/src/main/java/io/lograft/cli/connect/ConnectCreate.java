@@ -56,7 +56,7 @@ public final class ConnectCreate implements Callable<Integer> {
         Map<String, String> config = Settings.complete(connector.config(), client);
         Settings.requireValid(config, client, output);
         if (dryRun.isSet()) {
-            Terminal.standard().say(dryRun.told("", (exists ? "update" : "create") + " the connector"));
+            Terminal.standard().say(dryRun.outcome("", (exists ? "update" : "create") + " the connector"));
             Reports.config(connector.name(), client.mask(config), output);
             return ExitCode.DONE;
         }

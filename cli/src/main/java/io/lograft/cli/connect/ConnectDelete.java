@@ -38,7 +38,8 @@ public final class ConnectDelete implements Callable<Integer> {
         ConnectClient client = worker.client();
         client.call(dryRun.isSet() ? "GET" : "DELETE", ConnectClient.path(name));
         Terminal.standard()
-                .say(dryRun.told("deleted connector " + Values.shown(name), "delete connector " + Values.shown(name)));
+                .say(dryRun.outcome(
+                        "deleted connector " + Values.shown(name), "delete connector " + Values.shown(name)));
         if (output.json()) {
             Reports.json(Map.of("name", name, "deleted", !dryRun.isSet()));
         }

@@ -49,7 +49,7 @@ public final class ConnectOffsets implements Callable<Integer> {
         String path = ConnectClient.path(name);
         SecretMask mask = client.mask(client.config(name));
         if (reset && dryRun.isSet()) {
-            Terminal.standard().say(dryRun.told("", "stop the connector and delete these offsets"));
+            Terminal.standard().say(dryRun.outcome("", "stop the connector and delete these offsets"));
         } else if (reset) {
             client.call("PUT", path + "/stop");
             client.awaitStatus(name, status -> status.isAll("STOPPED"));

@@ -55,7 +55,7 @@ public class GroupDelete implements Callable<Integer> {
                 refuseLiving(group);
             }
             for (GroupDescription group : groups) {
-                terminal.say(dryRun.told(dryRun.isSet() ? "" : delete(admin, group.group()), would(group)));
+                terminal.say(dryRun.outcome(dryRun.isSet() ? "" : delete(admin, group.group()), would(group)));
             }
         }
         return ExitCode.DONE;

@@ -69,7 +69,7 @@ public final class GroupDeleteOffsets implements Callable<Integer> {
             String what = partitions.isEmpty()
                     ? "nothing: group " + name + " has committed nothing there"
                     : "the offsets of group " + name + " in " + PartitionRanges.of(partitions);
-            terminal.say(dryRun.told("deleted " + what, "delete " + what));
+            terminal.say(dryRun.outcome("deleted " + what, "delete " + what));
         }
         return ExitCode.DONE;
     }

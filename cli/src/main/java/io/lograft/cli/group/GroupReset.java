@@ -122,7 +122,7 @@ public class GroupReset implements Callable<Integer> {
                 store(connection.admin(), name, offsets(moves)).join();
             }
             MoveReport.print(System.out, moves, output.json());
-            terminal.say(dryRun.told(
+            terminal.say(dryRun.outcome(
                     "reset the offsets of group " + name + " on " + ReassignmentReport.partitions(moves.size()),
                     "reset the offsets of group " + name + " on " + ReassignmentReport.partitions(moves.size())));
             MoveReport.sayClipped(terminal, moves);

@@ -60,7 +60,7 @@ public final class LinkCreate implements Callable<Integer> {
                 .build();
         LinkReport.warn(LinkCommand.call(target, links -> links.create(request)).getWarningsList());
         Terminal.standard()
-                .say(dryRun.told(
+                .say(dryRun.outcome(
                         "created link " + name + "; `lograft link status " + name + "` shows its progress",
                         "create link " + name));
         return ExitCode.DONE;

@@ -49,7 +49,7 @@ public final class Down implements Callable<Integer> {
         }
         LocalCluster cluster = found.get();
         if (dryRun.isSet()) {
-            terminal.say(dryRun.told("", plan(cluster)));
+            terminal.say(dryRun.outcome("", plan(cluster)));
             return ExitCode.DONE;
         }
         try (ClusterLock lock = ClusterLock.take(cluster.directory())) {

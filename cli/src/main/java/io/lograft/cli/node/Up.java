@@ -88,7 +88,7 @@ public final class Up implements Callable<Integer> {
         if (dryRun.isSet()) {
             List<LocalNode> stopped = NodeStarter.stopped(cluster.nodes());
             NodeStarter.refuseTakenPorts(stopped);
-            terminal.say(dryRun.told(
+            terminal.say(dryRun.outcome(
                     "",
                     "start " + stopped.size() + " of " + cluster.nodes().size() + (cluster.isSecure() ? " secure" : "")
                             + " nodes in " + cluster.directory()

@@ -94,7 +94,7 @@ public final class QueueRedrive implements Callable<Integer> {
                     new GapNotices(terminal::say))) {
                 redrive.run(topic, maxMessages, skipMissing, () -> true);
                 String what = redrive.returned() + " dead letters from topic " + topic;
-                terminal.say(dryRun.told("returned " + what, "return " + what));
+                terminal.say(dryRun.outcome("returned " + what, "return " + what));
                 if (redrive.skipped() > 0 && !skipMissing) {
                     throw new CommandFailure(
                             ExitCode.FAILED,

@@ -64,7 +64,7 @@ public final class QuotaDelete implements Callable<Integer> {
                             .build())
                     .join();
             String what = keys.size() + (keys.size() == 1 ? " limit of " : " limits of ") + EntityOptions.text(entity);
-            terminal.say(dryRun.told("removed " + what, "remove " + what));
+            terminal.say(dryRun.outcome("removed " + what, "remove " + what));
         }
         return ExitCode.DONE;
     }

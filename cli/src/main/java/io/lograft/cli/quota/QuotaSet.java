@@ -89,7 +89,7 @@ public final class QuotaSet implements Callable<Integer> {
             connection.admin().security().alterQuota(request.build()).join();
         }
         String what = "set the quota of " + EntityOptions.text(request.getEntity()) + ": " + String.join(", ", changes);
-        terminal.say(dryRun.told(what, what));
+        terminal.say(dryRun.outcome(what, what));
         return ExitCode.DONE;
     }
 

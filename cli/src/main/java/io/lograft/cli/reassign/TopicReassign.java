@@ -203,7 +203,7 @@ public final class TopicReassign implements Callable<Integer> {
         List<PartitionReassignment> results = present == null || dryRun.isSet()
                 ? alter(admin, changes)
                 : new WayBack(present, terminal).before(present(admin, plan.keySet()), () -> alter(admin, changes));
-        terminal.say(dryRun.told(
+        terminal.say(dryRun.outcome(
                 ReassignmentReport.begun(results), "reassign " + ReassignmentReport.partitions(results.size())));
         return results;
     }
@@ -270,7 +270,7 @@ public final class TopicReassign implements Callable<Integer> {
             return List.of();
         }
         List<PartitionReassignment> results = alter(admin, changes);
-        terminal.say(dryRun.told(
+        terminal.say(dryRun.outcome(
                 "cancelled the reassignment of " + ReassignmentReport.partitions(results.size()),
                 "cancel the reassignment of " + ReassignmentReport.partitions(results.size())));
         return new ArrayList<>(results);

@@ -92,7 +92,7 @@ public final class SchemaConfig implements Callable<Integer> {
                                 .build())
                         .join();
                 String what = "the settings of " + (subject == null ? "the registry" : subject);
-                terminal.say(dryRun.told("changed " + what, "change " + what));
+                terminal.say(dryRun.outcome("changed " + what, "change " + what));
             }
             print(schemas.describeSettings(DescribeSchemaSettingsRequest.newBuilder()
                             .setSubject(name)

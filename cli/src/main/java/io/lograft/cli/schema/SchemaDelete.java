@@ -53,7 +53,7 @@ public final class SchemaDelete implements Callable<Integer> {
             String what = " the versions "
                     + connection.admin().schemas().delete(request).join().getVersionsList() + " of " + subject;
             String verb = permanent ? "permanently delete" : "soft-delete";
-            terminal.say(dryRun.told(verb + "d" + what, verb + what));
+            terminal.say(dryRun.outcome(verb + "d" + what, verb + what));
         }
         return ExitCode.DONE;
     }

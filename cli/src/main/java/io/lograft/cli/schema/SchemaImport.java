@@ -99,7 +99,7 @@ public final class SchemaImport implements Callable<Integer> {
             }
             String what = missing.size() + " of " + source.versions().all().count() + " versions"
                     + (deleted.isEmpty() ? "" : " and " + deleted.size() + " deletions");
-            terminal.say(dryRun.told("imported " + what, "import " + what));
+            terminal.say(dryRun.outcome("imported " + what, "import " + what));
             if (!source.skipped().isEmpty()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,

@@ -61,7 +61,7 @@ public final class SchemaRegister implements Callable<Integer> {
         String what = "version " + version.getVersion() + " of " + version.getSubject();
         terminal.say(
                 response.getCreated()
-                        ? dryRun.told("registered " + what, "register " + what)
+                        ? dryRun.outcome("registered " + what, "register " + what)
                         : "the schema is " + what + " already");
         if (output.json()) {
             SchemaReport.print(SchemaReport.json(version).put("created", response.getCreated()));

@@ -96,7 +96,7 @@ public final class Restore implements Callable<Integer> {
             print(report);
         }
         String what = report.getTopicsCount() + " topics, with the metadata of " + time(report.getMetadataAtMs());
-        terminal.say(dryRun.told("restored " + what, "restore " + what));
+        terminal.say(dryRun.outcome("restored " + what, "restore " + what));
         if (!report.getObstacle().isEmpty()) {
             terminal.say("a restore into this cluster would be refused: " + report.getObstacle());
             return ExitCode.FAILED;

@@ -71,7 +71,7 @@ public final class TlsInit implements Callable<Integer> {
         String what =
                 "a CA and certificates for " + String.join(", ", hosts) + " and the user admin in " + directory.path();
         if (dryRun.isSet()) {
-            Terminal.standard().say(dryRun.told("", "create " + what));
+            Terminal.standard().say(dryRun.outcome("", "create " + what));
             return ExitCode.DONE;
         }
         CertificateAuthority ca = directory.createCa();

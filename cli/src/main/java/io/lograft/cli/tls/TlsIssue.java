@@ -125,7 +125,7 @@ public final class TlsIssue implements Callable<Integer> {
         boolean exists = Files.exists(file);
         String what = " the certificate for " + subject;
         Terminal.standard()
-                .say(dryRun.told((exists ? "renewing" : "issuing") + what, (exists ? "renew" : "issue") + what));
+                .say(dryRun.outcome((exists ? "renewing" : "issuing") + what, (exists ? "renew" : "issue") + what));
         return !dryRun.isSet();
     }
 

@@ -49,7 +49,7 @@ public final class TopicAddPartitions implements Callable<Integer> {
                                     : admin.addPartitions(name, partitions))
                             .join());
             String size = TopicReport.size(topic);
-            terminal.say(dryRun.told(
+            terminal.say(dryRun.outcome(
                     "topic " + topic.name() + " has " + size, "enlarge topic " + topic.name() + " to " + size));
         }
         return ExitCode.DONE;

@@ -66,7 +66,7 @@ public final class TopicCreate implements Callable<Integer> {
             Admin admin = connection.admin();
             TopicDescription topic = (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
             String what = "topic " + topic.name() + ": " + TopicReport.size(topic);
-            terminal.say(dryRun.told("created " + what, "create " + what));
+            terminal.say(dryRun.outcome("created " + what, "create " + what));
         }
         return ExitCode.DONE;
     }

@@ -41,7 +41,7 @@ public final class TopicDelete implements Callable<Integer> {
     private Void delete(Admin admin, Terminal terminal) {
         if (dryRun.isSet()) {
             TopicDescription topic = admin.describeTopic(name).join();
-            terminal.say(dryRun.told(
+            terminal.say(dryRun.outcome(
                     "", "delete topic " + name + " (" + TopicReport.size(topic) + ") with all its records"));
         } else {
             admin.deleteTopic(name).join();

@@ -60,7 +60,7 @@ public final class TopicDeleteRecords implements Callable<Integer> {
         if (dryRun.isSet()) {
             long begin = admin.beginningOffsets(List.of(target)).join().get(target);
             long end = admin.endOffsets(List.of(target)).join().get(target);
-            terminal.say(dryRun.told("", would(target, begin, end, beforeOffset)));
+            terminal.say(dryRun.outcome("", would(target, begin, end, beforeOffset)));
             return null;
         }
         long start = admin.deleteRecords(target, beforeOffset).join();

@@ -83,7 +83,7 @@ public final class TopicElectLeaders implements Callable<Integer> {
                             : admin.electLeaders(topic, List.of()).join());
             String partitions = ReassignmentReport.partitions(changed);
             Terminal.standard()
-                    .say(dryRun.told("leaders changed: " + partitions, "give " + partitions + " another leader"));
+                    .say(dryRun.outcome("leaders changed: " + partitions, "give " + partitions + " another leader"));
         }
         return ExitCode.DONE;
     }
@@ -93,7 +93,7 @@ public final class TopicElectLeaders implements Callable<Integer> {
         if (dryRun.isSet()) {
             lost.forEach(Terminal.standard()::say);
             Terminal.standard()
-                    .say(dryRun.told("", "accept the loss in " + ReassignmentReport.partitions(lost.size())));
+                    .say(dryRun.outcome("", "accept the loss in " + ReassignmentReport.partitions(lost.size())));
             return ExitCode.DONE;
         }
         int changed = admin.acceptLoss(topic, List.of(), force).join();

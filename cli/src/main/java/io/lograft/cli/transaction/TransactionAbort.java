@@ -112,7 +112,7 @@ public final class TransactionAbort implements Callable<Integer> {
 
     private void report(String name, Json.Content fields) throws IOException {
         if (!output.json()) {
-            Terminal.standard().say(dryRun.told("aborted " + name, "abort " + name));
+            Terminal.standard().say(dryRun.outcome("aborted " + name, "abort " + name));
             return;
         }
         Json.print(System.out, json -> {

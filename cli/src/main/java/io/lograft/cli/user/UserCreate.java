@@ -69,7 +69,7 @@ public final class UserCreate implements Callable<Integer> {
             SecurityAdmin security = connection.admin().security();
             if (dryRun.isSet()) {
                 Users.expect(security, name, false);
-                terminal.say(dryRun.told("", "create " + what));
+                terminal.say(dryRun.outcome("", "create " + what));
                 return ExitCode.DONE;
             }
             String secret = password.read();

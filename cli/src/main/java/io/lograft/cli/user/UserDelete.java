@@ -39,7 +39,7 @@ public final class UserDelete implements Callable<Integer> {
                 security.deleteUser(name).join();
             }
         }
-        terminal.say(dryRun.told("deleted user " + name + "; its ACLs and quotas remain", "delete user " + name));
+        terminal.say(dryRun.outcome("deleted user " + name + "; its ACLs and quotas remain", "delete user " + name));
         return ExitCode.DONE;
     }
 }

@@ -42,7 +42,7 @@ public final class UserPassword implements Callable<Integer> {
             SecurityAdmin security = connection.admin().security();
             if (dryRun.isSet()) {
                 Users.expect(security, name, true);
-                terminal.say(dryRun.told("", "change " + what));
+                terminal.say(dryRun.outcome("", "change " + what));
                 return ExitCode.DONE;
             }
             String secret = password.read();

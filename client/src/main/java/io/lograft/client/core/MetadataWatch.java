@@ -46,7 +46,7 @@ public final class MetadataWatch {
     private final List<WatchAttempt> attempts = new ArrayList<>();
     private final NodeRound nodes;
     private final MetadataWaiters waiters;
-    private final WatchPace pace;
+    private final WatchTimeouts pace;
 
     private volatile ClusterView view = ClusterView.EMPTY;
     private WatchAttempt primary;
@@ -62,7 +62,7 @@ public final class MetadataWatch {
         this.net = net;
         this.loop = loop;
         this.rng = rng;
-        this.pace = new WatchPace(settings);
+        this.pace = new WatchTimeouts(settings);
 
         this.nodes = new NodeRound(settings.bootstrap(), rng);
         this.waiters = new MetadataWaiters(settings, loop, nodes, () -> primary != null);

@@ -27,7 +27,7 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
     }
 
     private final Address address;
-    private final WatchPace pace;
+    private final WatchTimeouts pace;
     private final EventLoop loop;
     private final Owner owner;
     private Link<WatchMetadataRequest> link;
@@ -40,7 +40,7 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
     private Timer silence;
     private Timer limit;
 
-    WatchAttempt(Address address, WatchPace pace, EventLoop loop, Owner owner) {
+    WatchAttempt(Address address, WatchTimeouts pace, EventLoop loop, Owner owner) {
         this.address = address;
         this.pace = pace;
         this.loop = loop;

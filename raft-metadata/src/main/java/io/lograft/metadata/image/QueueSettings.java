@@ -1,5 +1,6 @@
 package io.lograft.metadata.image;
 
+import io.lograft.base.Backoff;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +115,7 @@ public record QueueSettings(
 
     /** The pause after this many failed deliveries. It is never shorter than the first. */
     public long backoffAfter(int deliveries) {
-        return Math.max(backoffMs, Math.min(backoffMaxMs, backoffMs << Math.min(Integer.SIZE - 1, deliveries - 1)));
+        return Math.max(backoffMs, new Backoff(backoffMs, backoffMaxMs).delayMs(deliveries));
     }
 
     /** Why the topic takes no dead letters; empty if it does. */

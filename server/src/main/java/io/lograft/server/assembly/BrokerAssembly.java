@@ -96,6 +96,7 @@ public final class BrokerAssembly {
         monitoring.serve(nodePort);
         new GrpcFrontEnd(requests, Listener.NODE).serveGateways(nodePort);
         requests.servePeers(nodePort);
+        nodePort.requireAllDeferred();
         Gateway gateway = new Gateway(
                 settings.gateway(platform.memory()),
                 platform.nets().callers(),

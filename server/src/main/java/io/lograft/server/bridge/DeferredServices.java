@@ -7,8 +7,11 @@ import io.lograft.base.LinkHandler;
 import io.lograft.base.NetServer;
 import io.lograft.base.StreamAcceptor;
 import io.lograft.base.StreamType;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Stands on the node port for the services that need the logs, until those are recovered. The port opens before that,
@@ -19,9 +22,11 @@ public final class DeferredServices implements NetServer {
 
     private final Map<String, StreamAcceptor<?, ?>> streams = new ConcurrentHashMap<>();
     private final Map<String, CallAcceptor<?, ?>> calls = new ConcurrentHashMap<>();
+    private final Set<String> deferred = ConcurrentHashMap.newKeySet();
 
     /** Registers a kind of conversation with the port; who serves it is told later. */
     public <Q, P> void defer(NetServer nodePort, StreamType<Q, P> type) {
+        deferred.add(type.name());
         nodePort.serve(type, (link, peer, loop) -> {
             StreamAcceptor<Q, P> ready = stream(type);
             return ready == null
@@ -32,6 +37,7 @@ public final class DeferredServices implements NetServer {
 
     /** Registers a kind of call with the port; who serves it is told later. */
     public <Q, P> void defer(NetServer nodePort, CallType<Q, P> type) {
+        deferred.add(type.name());
         nodePort.serve(type, (request, peer, loop, reply) -> {
             CallAcceptor<Q, P> ready = call(type);
             if (ready == null) {
@@ -40,6 +46,18 @@ public final class DeferredServices implements NetServer {
                 ready.accept(request, peer, loop, reply);
             }
         });
+    }
+
+    /** Fails if something is served here that no caller could reach, because it was never registered with the port. */
+    public void requireAllDeferred() {
+        List<String> unreachable = Stream.concat(streams.keySet().stream(), calls.keySet().stream())
+                .filter(name -> !deferred.contains(name))
+                .sorted()
+                .toList();
+        if (!unreachable.isEmpty()) {
+            throw new IllegalStateException(
+                    unreachable + " are served on the node port, but were not announced before it opened");
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lograft.server.console;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.text.Values;
 import io.lograft.console.api.ApiJson;
 import io.lograft.console.api.Lines;
@@ -22,7 +23,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletionException;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -74,8 +74,7 @@ final class Reply implements Lines {
 
     /** Tells the client what is wrong with its request; anything else is a defect, which is logged. */
     void fail(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = LoopFutures.unwrap(failure);
         if (cause instanceof LograftException known) {
             fail(known.code(), String.valueOf(known.getMessage()));
         } else if (cause instanceof IllegalArgumentException) {

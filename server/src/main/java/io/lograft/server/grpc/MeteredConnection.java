@@ -23,7 +23,7 @@ final class MeteredConnection extends Http2FrameListenerDecorator {
     private final EventLoop loop;
     private final Consumer<String> onCallEnded;
     private final IntObjectMap<MeteredCall<?, ?>> calls = new IntObjectHashMap<>();
-    private final ResetPacer pacer = new ResetPacer();
+    private final ResetLimiter throttler = new ResetLimiter();
     private boolean watching;
 
     private MeteredConnection(
@@ -47,7 +47,7 @@ final class MeteredConnection extends Http2FrameListenerDecorator {
         }
         MeteredConnection connection = new MeteredConnection(context, handler, loop, onCallEnded);
         handler.decoder().frameListener(connection);
-        channel.pipeline().addBefore(context.name(), null, connection.pacer);
+        channel.pipeline().addBefore(context.name(), null, connection.throttler);
         // The streams' windows are the limit; the connection's window must not be a tighter one.
         new TransportStream(context, 0, loop).widenWindow(GrpcLimits.FLOW_CONTROL_WINDOW_BYTES);
         return connection;
@@ -91,7 +91,7 @@ final class MeteredConnection extends Http2FrameListenerDecorator {
 
     @Override
     public void onRstStreamRead(ChannelHandlerContext ctx, int streamId, long errorCode) throws Http2Exception {
-        pacer.onReset();
+        throttler.onReset();
         super.onRstStreamRead(ctx, streamId, errorCode);
     }
 

@@ -3,7 +3,6 @@ package io.lograft.server.metrics;
 import io.lograft.base.Latencies;
 import io.lograft.features.api.monitoring.MetricDefinition;
 import io.lograft.features.api.monitoring.Readings;
-import io.lograft.features.links.copy.Source;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;

@@ -75,6 +75,7 @@ final class FetchPosition {
         // A read that waited must not ask for more than it waited for.
         int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);
         neededBytes = 0;
+        // The reader is never cancelled: close() ends the lease and the subscription, and onData drops a late outcome.
         Read read = new Read(lease);
         new PartitionReader(source, stream.loop()::run, read, read.buffer, read).start(bytes);
     }

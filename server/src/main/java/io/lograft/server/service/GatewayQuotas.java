@@ -24,16 +24,17 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
         boolean publishes =
                 type.name().equals(Rpc.PUBLISH.name()) || type.name().equals(Rpc.PUBLISH_TRANSACTION.name());
         port.serve(type, (message, peer, loop, reply) -> {
-            PacedReply<P> paced = new PacedReply<>(reply, loop, broker.memory().connections());
+            ThrottledReply<P> throttled =
+                    new ThrottledReply<>(reply, loop, broker.memory().connections());
             Refusal refusal = broker.admitToGateway(
-                    new Caller(peer, listener, peer.clientId(), paced),
+                    new Caller(peer, listener, peer.clientId(), throttled),
                     publishes ? RequestKind.PUBLISH : RequestKind.OPEN_PRODUCER,
                     publishes ? size(message) : 0,
                     loop);
             if (refusal == null) {
-                acceptor.accept(message, peer, loop, paced);
+                acceptor.accept(message, peer, loop, throttled);
             } else {
-                paced.fail(refusal.code(), refusal.message());
+                throttled.fail(refusal.code(), refusal.message());
             }
         });
     }
@@ -43,25 +44,25 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
         boolean subscribes =
                 type.name().equals(Rpc.SUBSCRIBE.name()) || type.name().equals(Rpc.RECEIVE.name());
         port.serve(type, (link, peer, loop) -> {
-            PacedLink<P> paced = new PacedLink<>(link, loop, !subscribes);
-            Caller caller = new Caller(peer, listener, peer.clientId(), paced);
+            ThrottledStream<P> throttled = new ThrottledStream<>(link, loop, !subscribes);
+            Caller caller = new Caller(peer, listener, peer.clientId(), throttled);
             if (subscribes) {
                 Refusal refusal = broker.admitToGateway(caller, RequestKind.SUBSCRIBE, 0, loop);
                 if (refusal != null) {
-                    return LinkHandler.refusing(paced, refusal.code(), refusal.message());
+                    return LinkHandler.refusing(throttled, refusal.code(), refusal.message());
                 }
-                paced.onSent(message -> broker.quotas().onFetched(caller, size(message)));
-                paced.fetchesFor(caller, broker.quotas());
-                return paced.serve(acceptor.accept(paced, peer, loop));
+                throttled.onSent(message -> broker.quotas().onFetched(caller, size(message)));
+                throttled.fetchesFor(caller, broker.quotas());
+                return throttled.serve(acceptor.accept(throttled, peer, loop));
             }
-            return new ForwardingHandler<Q>(paced.serve(acceptor.accept(paced, peer, loop))) {
+            return new ForwardingHandler<Q>(throttled.serve(acceptor.accept(throttled, peer, loop))) {
                 @Override
                 public void onMessage(Q message) {
                     Refusal refusal = broker.admitToGateway(caller, RequestKind.PUBLISH_STREAM, size(message), loop);
                     if (refusal == null) {
                         super.onMessage(message);
                     } else {
-                        paced.closeWithError(refusal.code(), refusal.message());
+                        throttled.closeWithError(refusal.code(), refusal.message());
                         onClosed(new Closed(refusal.code(), false, refusal.message()));
                     }
                 }

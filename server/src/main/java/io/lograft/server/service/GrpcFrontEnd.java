@@ -9,9 +9,9 @@ import io.lograft.base.Peer;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
-import io.lograft.broker.request.Pacer;
 import io.lograft.broker.request.StreamCall;
-import io.lograft.broker.request.StreamCall.Pacing;
+import io.lograft.broker.request.StreamCall.Throttling;
+import io.lograft.broker.request.Throttler;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.StateReservation;
 import io.lograft.proto.v1.Error;
@@ -59,14 +59,15 @@ public final class GrpcFrontEnd {
 
     public <Q extends Message, P extends Message> CallAcceptor<Q, P> acceptor(CallType<Q, P> type) {
         return (message, peer, loop, reply) -> {
-            PacedReply<P> paced = new PacedReply<>(reply, loop, broker.memory().connections());
-            broker.call(caller(peer, paced), type, message, loop, paced);
+            ThrottledReply<P> throttled =
+                    new ThrottledReply<>(reply, loop, broker.memory().connections());
+            broker.call(caller(peer, throttled), type, message, loop, throttled);
         };
     }
 
     /** The gateway's {@link BrokerApi#reserveState}. */
     public void reserveState(Peer peer, StateReservation reservation, EventLoop loop, Consumer<Error> then) {
-        broker.reserveState(caller(peer, Pacer.NONE), reservation, loop, then);
+        broker.reserveState(caller(peer, Throttler.NONE), reservation, loop, then);
     }
 
     /** The port, for the gateway to register with. */
@@ -81,32 +82,32 @@ public final class GrpcFrontEnd {
                 port,
                 new StreamCall<>(
                         Rpc.PRODUCE,
-                        Pacing.REQUESTS,
+                        Throttling.REQUESTS,
                         (link, caller, loop) -> new ProduceStream(broker.partitions(), caller, link, loop)));
-        serveStream(port, new StreamCall<>(Rpc.FETCH, Pacing.REQUESTS_AND_RECORDS, fetches::accept));
+        serveStream(port, new StreamCall<>(Rpc.FETCH, Throttling.REQUESTS_AND_RECORDS, fetches::accept));
         serveStream(
                 port,
                 new StreamCall<>(
                         Rpc.JOIN_GROUP,
-                        Pacing.REQUESTS,
+                        Throttling.REQUESTS,
                         (link, caller, loop) -> new JoinStream(broker, caller, link, loop)));
         serveStream(
                 port,
                 new StreamCall<>(
                         Rpc.WATCH_METADATA,
-                        Pacing.REQUESTS,
+                        Throttling.REQUESTS,
                         (link, caller, loop) -> new MetadataWatchStream(broker, caller, link, loop)));
         broker.featureStreams().forEach(stream -> serveStream(port, stream));
     }
 
     private <Q, P> void serveStream(NetServer port, StreamCall<Q, P> stream) {
         port.serve(stream.type(), (link, peer, loop) -> {
-            PacedLink<P> paced = new PacedLink<>(link, loop, stream.pacing() != Pacing.RECORDS);
-            Caller caller = caller(peer, paced);
-            if (stream.pacing() != Pacing.REQUESTS) {
-                paced.fetchesFor(caller, broker.quotas());
+            ThrottledStream<P> throttled = new ThrottledStream<>(link, loop, stream.throttling() != Throttling.RECORDS);
+            Caller caller = caller(peer, throttled);
+            if (stream.throttling() != Throttling.REQUESTS) {
+                throttled.fetchesFor(caller, broker.quotas());
             }
-            return paced.serve(stream.opener().open(paced, caller, loop));
+            return throttled.serve(stream.opener().open(throttled, caller, loop));
         });
     }
 
@@ -114,7 +115,7 @@ public final class GrpcFrontEnd {
         port.serve(type, acceptor(type));
     }
 
-    private Caller caller(Peer peer, Pacer pacer) {
-        return new Caller(peer, listener, peer.clientId(), pacer);
+    private Caller caller(Peer peer, Throttler throttler) {
+        return new Caller(peer, listener, peer.clientId(), throttler);
     }
 }

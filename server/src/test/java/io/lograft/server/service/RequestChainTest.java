@@ -92,7 +92,7 @@ class RequestChainTest {
     @Test
     void aPausedProducerIsReadAgainWhenItsPauseIsOver() {
         bench.quotas = (caller, kind, bytes) -> {
-            caller.pacer().pause(1_000);
+            caller.throttler().pause(1_000);
             return true;
         };
         bench.serve();

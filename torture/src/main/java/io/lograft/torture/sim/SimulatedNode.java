@@ -38,6 +38,7 @@ import io.lograft.server.assembly.BrokerSettings;
 import io.lograft.server.assembly.ControllerAssembly;
 import io.lograft.server.assembly.OpenBroker;
 import io.lograft.server.bridge.RecoveredReplicas;
+import io.lograft.server.feature.Features;
 import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.Machine;
 import io.lograft.server.options.NodeOptions;
@@ -296,11 +297,15 @@ final class SimulatedNode {
         Executor workers =
                 cluster.store() == null ? Runnable::run : cluster.store().workers(node);
         remote = new RemoteStorage(cluster.store(), SimulatedStore.SETTINGS, workers, workers, node.rng("objects"));
-        return List.of(
+        List<Feature> features = List.of(
                 new QueuesFeature(),
                 new Links(host -> sources, host -> new NoSchemas()),
                 new TieredStorage(new TierResources(remote, "simulated", url -> cluster.restorable(), () -> {})),
                 new Registry(SchemaResources.on(platform.loops().planner())));
+        if (features.size() != Features.collect(List::of).size()) {
+            throw new IllegalStateException("a real broker has other features than the simulated one");
+        }
+        return features;
     }
 
     private void serve(LogStore store, NodeOptions options, BrokerPlatform platform) {

@@ -49,7 +49,7 @@ public final class QueuesFeature implements FeatureDefinition, Feature {
         host.requests()
                 .serve(new StreamCall<>(
                         Rpc.LEASE,
-                        StreamCall.Pacing.RECORDS,
+                        StreamCall.Throttling.RECORDS,
                         (link, caller, loop) -> new LeaseStream(queues, caller, link, loop)));
         host.serveKafka(() -> ShareConnection.routes(queues));
         host.requests().describeShareGroupsWith(new QueueDescriptions(core.view()::image, asNode));

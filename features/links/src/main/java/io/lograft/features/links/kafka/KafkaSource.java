@@ -277,7 +277,7 @@ public final class KafkaSource implements Source {
                         DescribeDelegationTokenResponseData.class)
                 .thenApply(response -> response.tokens().size())
                 .exceptionally(ifRefused(0));
-        return CompletableFuture.allOf(users, quotas, tokens)
+        return LoopFutures.allDone(List.of(users, quotas, tokens))
                 .thenApply(nothing -> new Accounts(
                         users.join().results().stream()
                                 .map(user -> user.user())

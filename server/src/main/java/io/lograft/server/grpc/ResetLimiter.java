@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * its place at once, so the limit on open calls does not bound the calls that one read starts. Owned by the connection's loop.
  */
 @NullMarked
-final class ResetPacer extends ChannelDuplexHandler {
+final class ResetLimiter extends ChannelDuplexHandler {
     static final int SLICE_BYTES = 2 << 10;
     static final int RESETS_PER_TURN = 8;
     private static final long PAUSE_MS = 1;

@@ -18,18 +18,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The letter R stands for a reset. */
-class ResetPacerTest {
-    private static final String BURST = "R".repeat(ResetPacer.RESETS_PER_TURN);
-    private static final String SLICE = "R".repeat(ResetPacer.SLICE_BYTES);
-    private static final String DATA = "d".repeat(10 * ResetPacer.SLICE_BYTES);
+class ResetLimiterTest {
+    private static final String BURST = "R".repeat(ResetLimiter.RESETS_PER_TURN);
+    private static final String SLICE = "R".repeat(ResetLimiter.SLICE_BYTES);
+    private static final String DATA = "d".repeat(10 * ResetLimiter.SLICE_BYTES);
 
-    private final ResetPacer pacer = new ResetPacer();
+    private final ResetLimiter throttler = new ResetLimiter();
     private final List<String> decoded = new ArrayList<>();
-    private final EmbeddedChannel channel = new EmbeddedChannel(pacer, new SimpleChannelInboundHandler<ByteBuf>() {
+    private final EmbeddedChannel channel = new EmbeddedChannel(throttler, new SimpleChannelInboundHandler<ByteBuf>() {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
             String text = bytes.toString(StandardCharsets.US_ASCII);
-            text.chars().filter(letter -> letter == 'R').forEach(letter -> pacer.onReset());
+            text.chars().filter(letter -> letter == 'R').forEach(letter -> throttler.onReset());
             decoded.add(text);
         }
     });
@@ -67,7 +67,7 @@ class ResetPacerTest {
     @Test
     void resetsAreCountedAcrossTheBuffersOfATurn() {
         channel.writeInbound(Stream.generate(() -> Unpooled.copiedBuffer("R", StandardCharsets.US_ASCII))
-                .limit(2 * ResetPacer.RESETS_PER_TURN)
+                .limit(2 * ResetLimiter.RESETS_PER_TURN)
                 .toArray());
         assertEquals(BURST, String.join("", decoded));
 

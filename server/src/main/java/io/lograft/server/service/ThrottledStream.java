@@ -6,15 +6,15 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.broker.request.Caller;
-import io.lograft.broker.request.Pacer;
 import io.lograft.broker.request.QuotaPause;
 import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.Throttler;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** A client's stream that is not ready while its caller is paused by a quota. Owned by its loop. */
 @NullMarked
-final class PacedLink<P> implements Link<P>, Pacer {
+final class ThrottledStream<P> implements Link<P>, Throttler {
     private final Link<P> link;
     private final QuotaPause pause;
     private final boolean pausesReading;
@@ -25,7 +25,7 @@ final class PacedLink<P> implements Link<P>, Pacer {
     private boolean longest;
 
     /** {@code pausesReading} is false for a subscriber or a worker, whose acknowledgements must not wait. */
-    PacedLink(Link<P> link, EventLoop loop, boolean pausesReading) {
+    ThrottledStream(Link<P> link, EventLoop loop, boolean pausesReading) {
         this.link = link;
         this.pause = new QuotaPause(loop, this::resume);
         this.pausesReading = pausesReading;

@@ -5,13 +5,13 @@ import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.broker.memory.InFlightBudget;
-import io.lograft.broker.request.Pacer;
+import io.lograft.broker.request.Throttler;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** A reply that waits until its caller's pause is over, if there is memory to hold it. */
 @NullMarked
-final class PacedReply<P> implements CallReply<P>, Pacer {
+final class ThrottledReply<P> implements CallReply<P>, Throttler {
     private static final int TIMER_BYTES = 512;
 
     private final CallReply<P> reply;
@@ -19,7 +19,7 @@ final class PacedReply<P> implements CallReply<P>, Pacer {
     private final EventLoop loop;
     private volatile long endMs = Long.MIN_VALUE;
 
-    PacedReply(CallReply<P> reply, EventLoop loop, InFlightBudget memory) {
+    ThrottledReply(CallReply<P> reply, EventLoop loop, InFlightBudget memory) {
         this.memory = memory;
         this.reply = reply;
         this.loop = loop;

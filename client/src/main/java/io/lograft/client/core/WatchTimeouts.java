@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
  * going. Owned by the client's loop.
  */
 @NullMarked
-final class WatchPace {
+final class WatchTimeouts {
     private static final long HEDGE_MS_MAX = 5_000;
     private static final long PING_MS_MAX = 5_000;
     private static final long ATTEMPT_MS_MAX = 15_000;
@@ -22,7 +22,7 @@ final class WatchPace {
     /** Twice the last timeout that expired, until responses show that less will do. */
     private long patienceMs;
 
-    WatchPace(MetadataSettings settings) {
+    WatchTimeouts(MetadataSettings settings) {
         this.settings = settings;
     }
 

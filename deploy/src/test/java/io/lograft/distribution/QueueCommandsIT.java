@@ -1,6 +1,5 @@
 package io.lograft.distribution;
 
-import io.lograft.testkit.FreePorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +18,7 @@ import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.v1.QueuePartition;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.lograft.distribution;
 
-import io.lograft.testkit.FreePorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.cli.credentials.CertificateDirectory;
 import io.lograft.cli.local.LocalCluster;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

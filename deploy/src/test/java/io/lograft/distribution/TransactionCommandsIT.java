@@ -1,6 +1,5 @@
 package io.lograft.distribution;
 
-import io.lograft.testkit.FreePorts;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.lograft.client.NewTopic;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.Serdes;
 import io.lograft.client.TypedProducer;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

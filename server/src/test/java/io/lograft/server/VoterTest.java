@@ -3,13 +3,13 @@ package io.lograft.server;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.testkit.FreePorts;
 import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.QuorumChange;
 import io.lograft.client.QuorumDescription.VoterDescription;
+import io.lograft.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.lograft.bench.compare;
 
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
+import io.lograft.testkit.tls.ClientAccess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.lograft.bench.compare;
 
-import io.lograft.testkit.Commands;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.lograft.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.lograft.bench.compare;
 
 import io.lograft.base.Address;
-import io.lograft.testkit.tls.ClientAccess;
-import io.lograft.testkit.tls.ClusterKeys;
-import io.lograft.testkit.tls.Grant;
 import io.lograft.client.LograftClient;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.security.tls.Tls;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.testkit.tls.ClusterKeys;
+import io.lograft.testkit.tls.Grant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

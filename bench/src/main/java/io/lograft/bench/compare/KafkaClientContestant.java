@@ -2,9 +2,9 @@ package io.lograft.bench.compare;
 
 import io.lograft.bench.kafka.KafkaLoadConsumer;
 import io.lograft.bench.kafka.KafkaLoadProducer;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
+import io.lograft.testkit.tls.ClientAccess;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

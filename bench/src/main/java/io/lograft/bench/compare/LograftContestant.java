@@ -1,6 +1,5 @@
 package io.lograft.bench.compare;
 
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import io.lograft.cli.load.LograftLoadConsumer;
@@ -12,6 +11,7 @@ import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
+import io.lograft.testkit.tls.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.lograft.bench.compare;
 
-import io.lograft.testkit.Commands;
 import io.lograft.base.Clock;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LocalNodes;
+import io.lograft.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.lograft.bench.compare;
 
-import io.lograft.testkit.Commands;
 import io.lograft.base.Clock;
+import io.lograft.testkit.Commands;
 import java.io.File;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.lograft.bench.compare;
 
-import io.lograft.testkit.Commands;
 import io.lograft.base.Clock;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadProducer;
 import io.lograft.cli.load.Payload;
 import io.lograft.cli.load.RandomPayload;
 import io.lograft.cli.load.SendLoop;
+import io.lograft.testkit.Commands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.lograft.bench.queue;
 
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

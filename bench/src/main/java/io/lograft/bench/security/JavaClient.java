@@ -2,13 +2,13 @@ package io.lograft.bench.security;
 
 import io.lograft.bench.kafka.KafkaLoadConsumer;
 import io.lograft.bench.kafka.KafkaLoadProducer;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import io.lograft.cli.load.LograftLoadConsumer;
 import io.lograft.cli.load.LograftLoadProducer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.ProducerConfig;
+import io.lograft.testkit.tls.ClientAccess;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

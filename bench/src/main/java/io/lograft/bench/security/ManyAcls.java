@@ -1,9 +1,9 @@
 package io.lograft.bench.security;
 
-import io.lograft.testkit.tls.Grant;
 import io.lograft.client.SecurityAdmin;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclPermission;
+import io.lograft.testkit.tls.Grant;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.lograft.server.console;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.lograft.testkit.FreePorts;
 import io.lograft.client.LograftClient;
 import io.lograft.server.EmbeddedNode;
 import io.lograft.server.NodeFailure;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -3,13 +3,13 @@ package io.lograft.server.security;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lograft.testkit.FreePorts;
 import io.lograft.client.BrokerLimit;
 import io.lograft.client.LograftClient;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.tls.CertificateAuthority;
 import io.lograft.security.tls.TlsFiles;
 import io.lograft.server.EmbeddedNode;
+import io.lograft.testkit.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

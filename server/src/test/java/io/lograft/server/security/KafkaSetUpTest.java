@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.testkit.FreePorts;
 import io.lograft.client.LograftClient;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.tls.CertificateAuthority;
 import io.lograft.security.tls.CertifiedKey;
 import io.lograft.server.EmbeddedNode;
+import io.lograft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

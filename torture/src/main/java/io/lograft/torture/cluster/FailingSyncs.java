@@ -1,8 +1,8 @@
 package io.lograft.torture.cluster;
 
-import io.lograft.testkit.cluster.NodeProcess;
-import io.lograft.testkit.NotInTimeException;
 import io.lograft.testkit.Await;
+import io.lograft.testkit.NotInTimeException;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

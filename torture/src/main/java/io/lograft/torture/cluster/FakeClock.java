@@ -1,7 +1,7 @@
 package io.lograft.torture.cluster;
 
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.testkit.cluster.NodeCommand;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

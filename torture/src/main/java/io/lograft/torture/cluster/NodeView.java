@@ -1,6 +1,5 @@
 package io.lograft.torture.cluster;
 
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
@@ -8,7 +7,6 @@ import io.lograft.base.Clock;
 import io.lograft.base.Closed;
 import io.lograft.base.TopicId;
 import io.lograft.base.real.Fault;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
@@ -26,6 +24,8 @@ import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.proto.v1.MemberStart;
 import io.lograft.proto.v1.Partition;
 import io.lograft.proto.v1.Topic;
+import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.hostile.RawMember;
 import java.io.IOException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.lograft.torture.group;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.OffsetAndMetadata;
+import io.lograft.testkit.tls.ClientAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

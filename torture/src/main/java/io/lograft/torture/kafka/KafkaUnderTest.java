@@ -1,12 +1,12 @@
 package io.lograft.torture.kafka;
 
-import io.lograft.testkit.kafka.KafkaNodes;
 import io.lograft.base.Clock;
-import io.lograft.testkit.kafka.KafkaJava;
-import io.lograft.testkit.tls.ClientAccess;
-import io.lograft.torture.cluster.ClusterView;
 import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.testkit.cluster.NodeKind;
+import io.lograft.testkit.kafka.KafkaJava;
+import io.lograft.testkit.kafka.KafkaNodes;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.load.kafka.KafkaClusterClient;
 import io.lograft.torture.replica.ReplicaFormat;

@@ -1,8 +1,8 @@
 package io.lograft.torture.kafka;
 
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.ClusterView;
-import io.lograft.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

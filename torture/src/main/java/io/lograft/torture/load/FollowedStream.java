@@ -2,12 +2,12 @@ package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
 import io.lograft.client.LograftClient;
 import io.lograft.client.core.PositionLostException;
+import io.lograft.testkit.tls.ClientAccess;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.ProducerConfig;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.history.HistoryWriter;
 import io.lograft.torture.history.Outcome;
 import io.lograft.torture.history.SendEvent;

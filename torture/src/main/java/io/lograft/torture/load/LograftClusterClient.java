@@ -1,11 +1,11 @@
 package io.lograft.torture.load;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
 import io.lograft.client.RebalanceListener;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

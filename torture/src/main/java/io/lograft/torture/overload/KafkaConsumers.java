@@ -1,7 +1,7 @@
 package io.lograft.torture.overload;
 
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.testkit.Await;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

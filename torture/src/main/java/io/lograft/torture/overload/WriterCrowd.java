@@ -1,7 +1,6 @@
 package io.lograft.torture.overload;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
@@ -10,6 +9,7 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.RecordMetadata;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

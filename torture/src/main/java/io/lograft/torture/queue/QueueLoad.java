@@ -3,12 +3,12 @@ package io.lograft.torture.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.base.Clock;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.queue.QueueHistory.Place;
 import java.time.Duration;
 import java.util.ArrayList;

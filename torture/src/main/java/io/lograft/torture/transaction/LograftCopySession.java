@@ -1,7 +1,6 @@
 package io.lograft.torture.transaction;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
@@ -9,6 +8,7 @@ import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
+import io.lograft.testkit.tls.ClientAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.crash;
 
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.NodeDeath;
 import io.lograft.torture.scenario.harness.RepeatedFault;

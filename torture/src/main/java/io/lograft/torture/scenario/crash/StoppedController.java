@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.crash;
 
 import io.lograft.testkit.Await;
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.MetadataRules;
 import io.lograft.torture.scenario.harness.RepeatedFault;

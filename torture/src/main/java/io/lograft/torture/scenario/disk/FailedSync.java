@@ -1,9 +1,9 @@
 package io.lograft.torture.scenario.disk;
 
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.FailingSyncs;
 import io.lograft.torture.cluster.NodeFiles;
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.FailStop;

@@ -2,10 +2,10 @@ package io.lograft.torture.scenario.disk;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.LograftClient;
+import io.lograft.testkit.NotInTimeException;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeFiles;
-import io.lograft.testkit.cluster.NodeProcess;
-import io.lograft.testkit.NotInTimeException;
 import io.lograft.torture.replica.ReplicaEnd;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;

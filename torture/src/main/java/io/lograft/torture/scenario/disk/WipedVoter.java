@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.disk;
 
 import io.lograft.client.LograftClient;
-import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Operator;
 import io.lograft.torture.scenario.harness.QuorumUnderTest;

@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.group;
 
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.group.GroupHistory;
 import io.lograft.torture.group.KafkaMemberApplication;
 import io.lograft.torture.group.MemberApplication;

@@ -1,10 +1,10 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.Clock;
-import io.lograft.testkit.tls.ClientAccess;
-import io.lograft.torture.cluster.ClusterView;
 import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.testkit.cluster.NodeKind;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.replica.ReplicaFormat;
 

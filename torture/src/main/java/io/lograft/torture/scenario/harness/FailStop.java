@@ -2,8 +2,8 @@ package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.real.Fault;
 import io.lograft.testkit.Await;
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.testkit.NotInTimeException;
+import io.lograft.testkit.cluster.NodeProcess;
 import java.util.concurrent.TimeUnit;
 
 /** What a node does whose disk fails it: it ends by itself, at once, and says so with its exit code. */

@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.testkit.NotInTimeException;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.load.Readers;
 import java.io.IOException;

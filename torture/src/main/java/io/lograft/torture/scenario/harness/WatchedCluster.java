@@ -1,11 +1,11 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.testkit.Await;
-import io.lograft.torture.cluster.ClusterState;
-import io.lograft.torture.cluster.ClusterView;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.cluster.NodeProcess;
-import io.lograft.testkit.NotInTimeException;
+import io.lograft.torture.cluster.ClusterState;
+import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.replica.ReplicaComparison;
 import io.lograft.torture.replica.ReplicaFormat;
 import java.io.IOException;

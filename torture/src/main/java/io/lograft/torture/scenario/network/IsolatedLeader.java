@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.network;
 
 import io.lograft.testkit.Await;
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.load.LoyalProducer;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;

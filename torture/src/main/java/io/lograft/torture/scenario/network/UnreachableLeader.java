@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.network;
 
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.load.ImpatientProducer;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;

@@ -1,9 +1,9 @@
 package io.lograft.torture.scenario.operation;
 
 import io.lograft.base.Address;
-import io.lograft.testkit.tls.ClusterKeys;
 import io.lograft.testkit.cluster.NodeAddresses;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.tls.ClusterKeys;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;
 import io.lograft.torture.scenario.harness.Round;

@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.operation;
 
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;
 import io.lograft.torture.scenario.harness.Round;

@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.operation;
 
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.Hosts;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.network.Network;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;

@@ -1,7 +1,7 @@
 package io.lograft.torture.scenario.operation;
 
-import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Operator;
 import io.lograft.torture.scenario.harness.Report;

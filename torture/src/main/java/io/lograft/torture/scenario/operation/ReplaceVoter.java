@@ -2,9 +2,9 @@ package io.lograft.torture.scenario.operation;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeFiles;
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.QuorumUnderTest;
 import io.lograft.torture.scenario.harness.Report;

@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.operation;
 
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.security.tls.TlsMode;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.cluster.NodeView;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;

@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.power;
 
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.LoopDisk;
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.RaftVote;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;

@@ -2,8 +2,8 @@ package io.lograft.torture.scenario.power;
 
 import io.lograft.testkit.Await;
 import io.lograft.testkit.cluster.LocalCluster;
-import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.torture.cluster.NodeView;
 import io.lograft.torture.load.FollowedStream;
 import io.lograft.torture.scenario.harness.Bench;

@@ -2,8 +2,8 @@ package io.lograft.torture.scenario.queue;
 
 import io.lograft.client.LograftClient;
 import io.lograft.testkit.cluster.Hosts;
-import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.torture.network.Network;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;

@@ -1,10 +1,10 @@
 package io.lograft.torture.scenario.soak;
 
 import io.lograft.base.real.Fault;
-import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.testkit.cluster.NodeCommand;
-import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.LoopDisk;
+import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;

@@ -1,10 +1,10 @@
 package io.lograft.torture.scenario.soak;
 
-import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.testkit.cluster.ClusterSecurity;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.cluster.NodeCommand;
-import io.lograft.testkit.NotInTimeException;
+import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.torture.scenario.harness.Bench;
 import java.io.IOException;
 import java.nio.file.Path;

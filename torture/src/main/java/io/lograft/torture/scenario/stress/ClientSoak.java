@@ -1,9 +1,9 @@
 package io.lograft.torture.scenario.stress;
 
 import io.lograft.testkit.Await;
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeView;
 import io.lograft.torture.history.Checker;
 import io.lograft.torture.scenario.harness.Report;

@@ -1,11 +1,11 @@
 package io.lograft.torture.scenario.stress;
 
-import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.dataplane.inspect.BatchEntry;
 import io.lograft.testkit.Await;
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.LocalCluster;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeView;
 import io.lograft.torture.load.KeyedTable;
 import io.lograft.torture.load.Trail;

@@ -1,11 +1,11 @@
 package io.lograft.torture.scenario.stress;
 
 import io.lograft.testkit.Await;
+import io.lograft.testkit.cluster.NodeCommand;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.ControlGroup;
 import io.lograft.torture.cluster.FileHandleLimit;
-import io.lograft.testkit.cluster.NodeCommand;
-import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;

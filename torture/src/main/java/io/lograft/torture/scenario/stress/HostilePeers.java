@@ -1,9 +1,9 @@
 package io.lograft.torture.scenario.stress;
 
 import io.lograft.base.Address;
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.Hosts;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.hostile.Attack;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;

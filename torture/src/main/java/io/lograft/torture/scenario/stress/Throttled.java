@@ -1,10 +1,10 @@
 package io.lograft.torture.scenario.stress;
 
-import io.lograft.torture.cluster.ControlGroup;
-import io.lograft.torture.cluster.CpuQuotas;
+import io.lograft.testkit.NotInTimeException;
 import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.testkit.cluster.NodeProcess;
-import io.lograft.testkit.NotInTimeException;
+import io.lograft.torture.cluster.ControlGroup;
+import io.lograft.torture.cluster.CpuQuotas;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;

@@ -2,10 +2,10 @@ package io.lograft.torture.scenario.time;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.LograftClient;
-import io.lograft.torture.cluster.ClusterState;
-import io.lograft.torture.cluster.FakeClock;
 import io.lograft.testkit.cluster.NodeCommand;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
+import io.lograft.torture.cluster.FakeClock;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;
 import io.lograft.torture.scenario.harness.Operator;

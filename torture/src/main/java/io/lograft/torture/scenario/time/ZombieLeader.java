@@ -1,8 +1,8 @@
 package io.lograft.torture.scenario.time;
 
 import io.lograft.testkit.Await;
-import io.lograft.torture.cluster.ClusterState;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.load.LoyalProducer;
 import io.lograft.torture.load.LoyalProducer.Acknowledged;
 import io.lograft.torture.load.LoyalReader;

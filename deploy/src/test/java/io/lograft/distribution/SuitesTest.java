@@ -20,8 +20,10 @@ final class SuitesTest {
     @Test
     void eachClassWithALongTestIsInOneSuite() throws IOException {
         List<String> tagged = new ArrayList<>();
-        try (Stream<Path> modules = Stream.concat(Files.list(ROOT), Files.list(ROOT.resolve("features")))) {
-            for (Path tests : modules.map(module -> module.resolve("src/test/java"))
+        try (Stream<Path> modules = Files.list(ROOT);
+                Stream<Path> features = Files.list(ROOT.resolve("features"))) {
+            for (Path tests : Stream.concat(modules, features)
+                    .map(module -> module.resolve("src/test/java"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 tagged.addAll(classesWithLongTests(tests));

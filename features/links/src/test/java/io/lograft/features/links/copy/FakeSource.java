@@ -11,7 +11,6 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicPartition;
 import io.lograft.dataplane.api.group.MemberRequest.Settings;
-import io.lograft.dataplane.coordinator.Accounts;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.metadata.image.TestImages;

@@ -114,7 +114,7 @@ SELECT origin, ARRAY_AGG(DISTINCT destination ORDER BY destination) AS places, C
     NULLIF(COUNT(*) FILTER (WHERE destination = 'LAX'), 0) AS lax
 FROM flights WHERE origin LIKE 'S%' GROUP BY origin
 
--- subqueries and set operations
+-- subqueries and set operations: current
 WITH far AS (SELECT DISTINCT origin FROM flights WHERE distance > 2500)
 SELECT origin FROM far WHERE origin NOT IN (SELECT destination FROM flights WHERE delay > 300)
 UNION ALL SELECT id FROM earthquakes WHERE mag > (SELECT MAX(mag) - 0.5 FROM earthquakes)

@@ -128,7 +128,7 @@ record JoinScenarios(SqlCluster cluster) {
                 "SELECT id, CAST(COUNT(*) AS SMALLINT) FROM swipes GROUP BY id",
                 "(door, id) SELECT door, id FROM badges",
                 "SELECT CAST(door AS STRING), door FROM badges",
-                "SELECT id, door FROM badges JOIN (SELECT DISTINCT id FROM swipes) USING (id)")) {
+                "SELECT id, door FROM badges JOIN (SELECT DISTINCT id FROM badges) USING (id)")) {
             fill("refilled", query);
             cluster.terminateQueryOf("refilled");
             assertUntimed("refilled");
@@ -151,7 +151,8 @@ record JoinScenarios(SqlCluster cluster) {
         for (String table : List.of("passes", "pass_copies")) {
             cluster.rows("CREATE STREAM admitted AS " + JOIN.formatted(table));
             assertRefused("CSAS_ADMITTED", insert, "CREATE TABLE others WITH (kafka_topic='passes') AS " + UNTIMED);
-            assertRefused("without an aggregation, a column list", "INSERT INTO passes (id, door) " + FIRST_DOORS);
+            assertRefused(
+                    "without an aggregation", "INSERT INTO passes (id, door) SELECT id, 1 FROM swipes GROUP BY id");
             cluster.rows("DROP STREAM admitted DELETE TOPIC");
         }
 

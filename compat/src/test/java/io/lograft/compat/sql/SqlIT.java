@@ -79,6 +79,7 @@ final class SqlIT {
                         Stream.concat(new StatementScenarios(cluster).all(), new KsqlScenarios(cluster).all()),
                         new QueryScenarios(cluster).all(),
                         new JoinScenarios(cluster).all(),
+                        new RecordTimeScenarios(cluster).all(),
                         new KsqlDbApiScenarios(cluster).all())
                 .flatMap(scenarios -> scenarios);
     }

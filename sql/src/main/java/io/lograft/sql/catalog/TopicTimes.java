@@ -24,7 +24,8 @@ import org.apache.kafka.clients.admin.TopicDescription;
 public final class TopicTimes {
     private static final String KEEPS_HISTORY =
             "a table keeps its history if INSERT INTO ... SELECT fills it from a stream,"
-                    + " without an aggregation, a column list or Flink's SQL, and if its retention is unlimited";
+                    + " without an aggregation or Flink's SQL, and if its retention is unlimited"
+                    + " (it gets the stream's deletions only if the query selects the stream's KEY columns as its key, and neither filters, joins nor explodes)";
 
     private final Metastore metastore;
     private final Topics topics;

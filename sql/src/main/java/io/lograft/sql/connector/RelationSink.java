@@ -156,8 +156,8 @@ record RelationSink(
             if (timestampColumn != null && !isDeleted(row)) {
                 return timestampColumn.millis(row);
             }
-            // Other deletions have the old row's time, at which it still existed. ksqlDB's semantics keep that time.
-            if (isDeleted(row)
+            // A retraction has the old row's time, at which it still existed. ksqlDB's semantics keep that time.
+            if (row.getRowKind() == RowKind.DELETE
                     && relation.table()
                     && !timesDeletions
                     && !relation.value().layout().deletesAtTimeOfRow()) {

@@ -84,7 +84,7 @@ public final class FlinkErrors {
         message = message.split("\\R\\s*at |Sets:|\\R\\R", 2)[0].strip().replaceAll("\\s*\\R\\s*", " ");
         if (message.contains("doesn't support consuming update")) {
             return "the result is updated, which a stream cannot be; use CREATE TABLE, or give an outer join WITHIN. To look up a table,"
-                    + " write FROM stream JOIN table ON its key, and for OVER, ORDER BY ROWTIMESTAMP";
+                    + " write FROM stream JOIN table ON its key, also instead of IN or EXISTS, and for OVER, ORDER BY ROWTIMESTAMP";
         }
         if (message.contains("implementation method 'retract'")) {
             return "COLLECT_SET, TOPK and TOPKDISTINCT cannot follow the updates of a table; use COLLECT_LIST, or a stream";

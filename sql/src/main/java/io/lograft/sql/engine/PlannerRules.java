@@ -2,8 +2,10 @@ package io.lograft.sql.engine;
 
 import io.lograft.sql.schema.Relation;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexExecutor;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
@@ -11,13 +13,16 @@ import org.apache.flink.sql.parser.impl.FlinkSqlParserImpl;
 import org.apache.flink.table.api.TableConfig;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.internal.TableEnvironmentImpl;
+import org.apache.flink.table.connector.ChangelogMode;
 import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
 import org.apache.flink.table.planner.delegation.PlannerBase;
+import org.apache.flink.table.planner.plan.nodes.calcite.Sink;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkBatchProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkOptimizeContext;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkStreamProgram;
 import org.apache.flink.table.planner.utils.ShortcutUtils;
+import org.apache.flink.types.RowKind;
 
 /** What Lograft changes in Flink's parser and optimizer. */
 public final class PlannerRules {
@@ -84,13 +89,28 @@ public final class PlannerRules {
             FlinkChainedProgram<C> program, String foldingPhase, String logicalPhase, Consumer<Relation> asOf) {
         program.addBefore(
                 foldingPhase, "overflows", (root, context) -> new OverflowChecks(root.getCluster()).check(root));
+        AtomicBoolean ownAggregates = new AtomicBoolean();
+        program.addFirst("aggregates", (root, context) -> {
+            ownAggregates.set(StreamTableJoins.combinesAggregate(root, false));
+            return root;
+        });
         program.addBefore(
                 logicalPhase,
                 "joins",
                 (root, context) -> new StreamTableJoins(
-                                ShortcutUtils.unwrapTableConfig(root).get(JOINS_CURRENT_ROWS), asOf)
+                                ShortcutUtils.unwrapTableConfig(root).get(JOINS_CURRENT_ROWS),
+                                appendsOnly(root),
+                                ownAggregates.get(),
+                                asOf)
                         .check(root));
         program.addBefore(logicalPhase, "sums", (root, context) -> SumChecks.check(root));
         return program;
+    }
+
+    /** Whether the query keeps running, and writes to a sink that takes no updates. */
+    private static boolean appendsOnly(RelNode root) {
+        return !ShortcutUtils.unwrapContext(root).isBatchMode()
+                && root instanceof Sink sink
+                && sink.tableSink().getChangelogMode(ChangelogMode.all()).containsOnly(RowKind.INSERT);
     }
 }

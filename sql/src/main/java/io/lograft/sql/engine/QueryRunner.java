@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.flink.table.api.TableException;
+import org.apache.flink.table.api.TableResult;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.api.internal.TableResultInternal;
-import org.apache.flink.table.catalog.ContextResolvedTable;
 import org.apache.flink.table.operations.Operation;
 import org.apache.flink.table.operations.QueryOperation;
-import org.apache.flink.table.operations.SinkModifyOperation;
 import org.apache.flink.table.planner.operations.PlannerQueryOperation;
 import org.apache.flink.types.RowKind;
 
@@ -198,20 +197,25 @@ public final class QueryRunner {
         }
     }
 
-    /** Runs an INSERT over the existing records, and returns when it has finished. */
-    public void insert(Request request, Sql insert, Consumer<ContextResolvedTable> checkSink, Results out)
+    /**
+     * Runs an INSERT over the existing records, and returns when it has finished.
+     *
+     * @param start submits the job in the environment that it gets
+     */
+    public void insert(
+            Request request,
+            Sql insert,
+            String sink,
+            Function<TableEnvironmentInternal, TableResult> start,
+            Results out)
             throws IOException {
         Map<String, String> options = planner.options(request.session, request.translation);
         options.put("pipeline.name", planner.jobName(request.query));
         options.put(Session.RUNTIME_MODE, "batch");
         TableEnvironmentInternal flink =
                 planner.open(request.session.setup(), request.relations, Range.EXISTING, options);
-        Operation operation = FlinkErrors.translating(
-                insert, () -> flink.getParser().parse(insert.toString()).get(0));
-        ContextResolvedTable sink = ((SinkModifyOperation) operation).getContextResolvedTable();
-        checkSink.accept(sink);
-        awaitTableWriters(request, sink.getIdentifier().getObjectName(), out);
-        TableResultInternal result = FlinkErrors.translating(insert, () -> flink.executeInternal(operation));
+        awaitTableWriters(request, sink, out);
+        var result = (TableResultInternal) FlinkErrors.translating(insert, () -> start.apply(flink));
         try (TransientJob job = new TransientJob(cluster, request.query, insert, result, out)) {
             while (!job.hasEnded()) {
                 job.poll();

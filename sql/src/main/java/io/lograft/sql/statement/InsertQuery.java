@@ -5,8 +5,10 @@ import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.grammar.DialectParser.ColumnListContext;
 import io.lograft.sql.grammar.DialectParser.InsertQueryContext;
 import io.lograft.sql.grammar.DialectParser.ObjectNameContext;
+import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
@@ -19,8 +21,11 @@ import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.flink.table.api.TableResult;
+import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.catalog.ContextResolvedTable;
 import org.apache.flink.table.operations.SinkModifyOperation;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +40,13 @@ record InsertQuery(Call call) {
                         .isPresent()) {
             throw KsqlDbLimits.refusal(insert, "INSERT INTO ... SELECT into a table");
         }
-        Optional<Relation> sink = call.relations()
+        Optional<InsertColumns> target = call.relations()
                 .find(Words.text(insert.objectName()))
-                .filter(found -> insert.columnList() == null && !call.session().isBatch());
-        Optional<Translation> timed = sink.flatMap(found -> found.table()
-                ? timedChanges(insert, found)
-                : Optional.of(QueryTranslator.translate(insert.topQuery(), Target.STREAM, call.context())));
+                .map(found -> InsertColumns.of(found, insert.columnList()));
+        Optional<Translation> timed = target.flatMap(
+                found -> found.sink().table() ? timedChanges(insert, found) : timedRecords(insert, found));
         if (timed.isPresent()) {
-            into(insert, sink.orElseThrow(), timed.get());
+            into(insert, target.orElseThrow(), timed.get());
             return;
         }
         Translation translation = QueryTranslator.translate(insert.topQuery(), Target.EXTERNAL, call.context());
@@ -60,65 +64,67 @@ record InsertQuery(Call call) {
                 columns == null ? Sql.EMPTY : QueryTranslator.standalone(columns, call.context()));
     }
 
-    /** The query as that of a derived table, if that has this table's key and the time of each change. Flink's own INSERT takes the others. */
-    private Optional<Translation> timedChanges(InsertQueryContext insert, Relation table) {
+    /** The query as that of a derived stream. That cannot have a window, whose rows Flink's own INSERT takes with a column list or in batch mode. */
+    private Optional<Translation> timedRecords(InsertQueryContext insert, InsertColumns target) {
+        boolean windowed = selects(insert).anyMatch(select -> !select.window().isEmpty());
+        if (windowed && (insert.columnList() != null || call.session().isBatch())) {
+            return Optional.empty();
+        }
+        return Optional.of(QueryTranslator.translate(
+                insert.topQuery(), Target.STREAM, call.context().filling(target.listed())));
+    }
+
+    private static Stream<SelectContext> selects(InsertQueryContext insert) {
+        return insert.topQuery().query().term().stream().flatMap(term -> Stream.ofNullable(term.select()));
+    }
+
+    /** The query as that of a derived table, if that has this table's key, and the time of each change or a stream's deletions. Flink's own INSERT takes the others. */
+    private Optional<Translation> timedChanges(InsertQueryContext insert, InsertColumns target) {
+        Relation table = target.sink();
         Topics topics = call.services().topics();
         boolean expires =
                 topics.config(table.topic(), "cleanup.policy").orElse("").contains("delete")
                         && !topics.config(table.topic(), "retention.ms").equals(Optional.of("-1"));
-        Context context = call.context().filling(table).withExpiringResult(expires);
+        Context context = call.context().filling(target.filled()).withExpiringResult(expires);
         try {
             Translation translation = QueryTranslator.translate(insert.topQuery(), Target.TABLE, context);
+            TableChanges changes = translation.result().changes();
+            boolean upserts = changes == TableChanges.UPSERTS
+                    || translation.result().trailing().contains(Trailing.TOMBSTONE);
             return Optional.of(translation)
-                    .filter(found -> found.result().changes() != TableChanges.OTHER
-                            && hasKeyOf(table, new PersistentPlan(call, found).columns()));
+                    .filter(found -> upserts
+                            || (changes != TableChanges.OTHER
+                                    && hasKeyOf(target, new PersistentPlan(call, found).columns())));
         } catch (SqlError notDerivable) {
             return Optional.empty();
         }
     }
 
     /** A cast could give two rows one key. */
-    private static boolean hasKeyOf(Relation table, List<Column> columns) {
-        return columns.size() == table.columns().size()
-                && IntStream.range(0, columns.size()).allMatch(i -> {
-                    Column wanted = table.columns().get(i);
-                    return columns.get(i).role() == wanted.role()
-                            && (wanted.role() != Column.Role.KEY
-                                    || columns.get(i).logicalType().equals(wanted.logicalType()));
-                });
+    private static boolean hasKeyOf(InsertColumns target, List<Column> columns) {
+        return target.keepsKey(columns)
+                && IntStream.range(0, columns.size())
+                        .filter(i -> columns.get(i).role() == Column.Role.KEY)
+                        .allMatch(i -> columns.get(i)
+                                .logicalType()
+                                .equals(target.filled().get(i).logicalType()));
     }
 
     /** Unlike Flink's own INSERT, this keeps each record's time and key. */
-    private void into(InsertQueryContext insert, Relation sink, Translation translation) throws IOException {
+    private void into(InsertQueryContext insert, InsertColumns target, Translation translation) throws IOException {
+        Relation sink = target.sink();
+        if (call.session().isBatch()) {
+            PersistentPlan plan = checkedPlan(insert, target, translation);
+            plan.prepareToWrite(sink);
+            call.notices(translation);
+            runOnce(translation.sql(), translation, sink.name(), flink -> plan.startOnce(flink, target));
+            return;
+        }
         String id;
         List<String> warnings;
         synchronized (call.services().metastore()) {
-            if (sink.kind() != Relation.Kind.TOPIC
-                    && !call.services().metastore().relations.find(sink.name()).equals(Optional.of(sink))) {
-                throw new SqlError(
-                        insert.objectName(),
-                        sink.name() + " has just been dropped or replaced; check it, and try again");
-            }
-            PersistentPlan plan = new PersistentPlan(call, translation);
-            List<Column> columns = plan.columns();
-            if (columns.size() != sink.columns().size()) {
-                throw new SqlError(
-                        insert.topQuery(),
-                        "the query has " + columns.size() + " columns, but " + sink.name() + " has "
-                                + sink.columns().size());
-            }
-            boolean partitioned = insert.topQuery().query().term().stream()
-                    .anyMatch(term ->
-                            term.select() != null && !term.select().partitions.isEmpty());
-            if (partitioned
-                    && !IntStream.range(0, columns.size())
-                            .allMatch(i -> (columns.get(i).role() == Column.Role.KEY)
-                                    == (sink.columns().get(i).role() == Column.Role.KEY))) {
-                throw new SqlError(
-                        insert.topQuery(),
-                        "PARTITION BY must give the key columns of " + sink.name() + "; see DESCRIBE");
-            }
-            String compiled = plan.into(sink);
+            PersistentPlan plan = checkedPlan(insert, target, translation);
+            String compiled = plan.into(target);
             plan.register();
             id = call.services().persistent().reserve("INSERT", sink.name());
             warnings = plan.start(id, sink.name(), null, compiled);
@@ -126,20 +132,44 @@ record InsertQuery(Call call) {
         report(id, warnings);
     }
 
+    private PersistentPlan checkedPlan(InsertQueryContext insert, InsertColumns target, Translation translation) {
+        Relation sink = target.sink();
+        if (sink.kind() != Relation.Kind.TOPIC
+                && !call.services().metastore().relations.find(sink.name()).equals(Optional.of(sink))) {
+            throw new SqlError(
+                    insert.objectName(), sink.name() + " has just been dropped or replaced; check it, and try again");
+        }
+        PersistentPlan plan = new PersistentPlan(call, translation);
+        List<Column> columns = plan.columns();
+        if (columns.size() != target.filled().size()) {
+            throw new SqlError(
+                    insert.topQuery(),
+                    "the query has " + columns.size() + " columns, but "
+                            + (insert.columnList() == null ? sink.name() : "the list") + " has "
+                            + target.filled().size());
+        }
+        if (selects(insert).anyMatch(select -> !select.partitions.isEmpty()) && !target.keepsKey(columns)) {
+            throw new SqlError(
+                    insert.topQuery(), "PARTITION BY must give the key columns of " + sink.name() + "; see DESCRIBE");
+        }
+        return plan;
+    }
+
     /** @param once whether it has an end even outside batch mode */
     void execute(Sql insert, Translation translation, boolean once) throws IOException {
+        String name;
         String id;
         List<String> warnings;
         synchronized (call.services().metastore()) {
             PersistentPlan plan = new PersistentPlan(call, translation);
             SinkModifyOperation operation = plan.parse(insert);
             ContextResolvedTable sink = operation.getContextResolvedTable();
+            name = sink.getIdentifier().getObjectName();
             PersistentPlan.relation(sink).ifPresent(plan::prepareToWrite);
             if (once || call.session().isBatch()) {
                 id = "";
                 warnings = List.of();
             } else {
-                String name = sink.getIdentifier().getObjectName();
                 String compiled = plan.compile(insert, operation);
                 plan.register();
                 id = call.services().persistent().reserve("INSERT", name);
@@ -150,11 +180,21 @@ record InsertQuery(Call call) {
             report(id, warnings);
             return;
         }
-        try (TransientQueries.Query admitted = call.admit(false)) {
+        runOnce(insert, translation, name, flink -> {
+            var operation = (SinkModifyOperation)
+                    flink.getParser().parse(insert.toString()).get(0);
             // The name may have been declared again since the lock was released.
-            Consumer<ContextResolvedTable> checkSink = sink -> PersistentPlan.relation(sink)
+            PersistentPlan.relation(operation.getContextResolvedTable())
                     .ifPresent(relation -> InsertValues.requireWritable(relation, call.access()));
-            call.services().runner().insert(call.request(translation, admitted), insert, checkSink, call.out());
+            return flink.executeInternal(operation);
+        });
+    }
+
+    private void runOnce(
+            Sql sql, Translation translation, String sink, Function<TableEnvironmentInternal, TableResult> start)
+            throws IOException {
+        try (TransientQueries.Query admitted = call.admit(false)) {
+            call.services().runner().insert(call.request(translation, admitted), sql, sink, start, call.out());
         }
         call.out().message("inserted");
     }

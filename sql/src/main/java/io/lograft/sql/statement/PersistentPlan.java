@@ -22,8 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelShuttle;
@@ -31,13 +29,13 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.flink.table.api.CompiledPlan;
-import org.apache.flink.table.api.Expressions;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.api.Table;
 import org.apache.flink.table.api.TableDescriptor;
+import org.apache.flink.table.api.TablePipeline;
+import org.apache.flink.table.api.TableResult;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.catalog.ContextResolvedTable;
-import org.apache.flink.table.expressions.Expression;
 import org.apache.flink.table.operations.QueryOperation;
 import org.apache.flink.table.operations.SinkModifyOperation;
 import org.apache.flink.table.planner.operations.PlannerQueryOperation;
@@ -46,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles a persistent query and starts it. Hold the metastore's lock from the translation to the start. */
 final class PersistentPlan {
+    private static final String NULL_KEYS_ENFORCER = "table.exec.sink.not-null-enforcer";
+
     private final Call call;
     private final Translation translation;
     private final Map<String, String> options;
@@ -89,25 +89,40 @@ final class PersistentPlan {
 
     /** The plan that writes the result to the relation. */
     String into(Relation sink) {
-        List<Column> columns = call.session().dialect().matchesInsertedColumnsByRole() ? byRole(sink) : columns();
-        Table ordered = columns.equals(columns())
-                ? result()
-                : result().select(Stream.concat(
-                                columns.stream().map(Column::name),
-                                translation.result().trailing().stream().map(trailing -> trailing.column))
-                        .map(Expressions::$)
-                        .toArray(Expression[]::new));
-        // Under another key, a tombstone would delete something else.
-        boolean keepsKey = IntStream.range(0, columns.size())
-                .allMatch(i -> columns.get(i).role() == sink.columns().get(i).role());
+        return into(new InsertColumns(sink, List.of()));
+    }
+
+    String into(InsertColumns target) {
+        Relation sink = target.sink();
+        Table rows = result();
         prepareToWrite(sink);
+        String plan = FlinkErrors.translating(
+                translation.sql(), () -> runnable(pipeline(rows, target).compilePlan()));
+        timed = timesRecords(sink)
+                && !(TopicTimes.passesDeletions(plan)
+                        && sources.stream()
+                                .map(Relation::topic)
+                                .anyMatch(call.services().times()::isUntimed));
+        return plan;
+    }
+
+    /** Starts a job that writes the same records once, in an environment in batch mode. Call {@link #prepareToWrite} first. */
+    TableResult startOnce(TableEnvironmentInternal batch, InsertColumns target) {
+        if (target.sink().table()) {
+            batch.getConfig().set(NULL_KEYS_ENFORCER, "DROP");
+        }
+        return pipeline(batch.sqlQuery(translation.sql().toString()), target).execute();
+    }
+
+    private TablePipeline pipeline(Table query, InsertColumns target) {
+        Relation sink = target.sink();
+        boolean byRole = target.listed().isEmpty() && call.session().dialect().matchesInsertedColumnsByRole();
+        Table rows = target.arrange(
+                query, byRole ? byRole(sink) : columns(), translation.result().trailing());
         Schema.Builder schema = TopicCatalog.columns(sink);
         for (Trailing trailing : translation.result().trailing()) {
             schema.column(trailing.column, trailing.source.dataType());
         }
-        Table rows = keepsKey || !translation.result().trailing().contains(Trailing.TOMBSTONE)
-                ? ordered
-                : ordered.filter(Expressions.$(Trailing.TOMBSTONE.column).isFalse());
         TableDescriptor.Builder descriptor = TableDescriptor.forConnector(RelationFactory.IDENTIFIER)
                 .schema(schema.build())
                 .option(RelationFactory.RELATION, Json.write(sink))
@@ -121,15 +136,7 @@ final class PersistentPlan {
         if (translation.result().changes().keepsEveryRow() && !translation.sessions()) {
             descriptor.option(RelationFactory.ROWS_STAY, true);
         }
-        String plan = FlinkErrors.translating(
-                translation.sql(),
-                () -> runnable(rows.insertInto(descriptor.build()).compilePlan()));
-        timed = timesRecords(sink)
-                && !(TopicTimes.passesDeletions(plan)
-                        && sources.stream()
-                                .map(Relation::topic)
-                                .anyMatch(call.services().times()::isUntimed));
-        return plan;
+        return rows.insertInto(descriptor.build());
     }
 
     private boolean timesRecords(Relation sink) {
@@ -198,8 +205,8 @@ final class PersistentPlan {
         encoder.requireAnyRowFits();
         if (sink.table()) {
             // As in KSQL, a row whose key is NULL is not stored.
-            options.put("table.exec.sink.not-null-enforcer", "DROP");
-            flink.getConfig().set("table.exec.sink.not-null-enforcer", "DROP");
+            options.put(NULL_KEYS_ENFORCER, "DROP");
+            flink.getConfig().set(NULL_KEYS_ENFORCER, "DROP");
         }
         if (sources.stream().anyMatch(source -> source.topic().equals(sink.topic()))) {
             throw new SqlError(

@@ -1,9 +1,11 @@
 package io.lograft.sql.translate;
 
 import io.lograft.sql.connector.RelationFactory;
+import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
-import org.jspecify.annotations.Nullable;
 
 /** What all parts of one statement's translation share. Not thread-safe. */
 public final class Context {
@@ -29,9 +30,8 @@ public final class Context {
     boolean joinsCurrentRows;
     /** Whether the statement limits the retention of its result. */
     boolean resultExpires;
-    /** The table that the statement inserts into, if any. */
-    @Nullable
-    Relation filled;
+    /** The columns that an INSERT fills by their position in the select list: those that it lists, or else those of its table. */
+    List<Column> filled = List.of();
 
     /** @param flink is asked at most once, and only if a type is needed that is not evident */
     public Context(
@@ -57,8 +57,8 @@ public final class Context {
         return this;
     }
 
-    public Context filling(Relation table) {
-        filled = table;
+    public Context filling(List<Column> columns) {
+        filled = columns;
         return this;
     }
 

@@ -179,10 +179,19 @@ final class From {
                     "a record of " + stream.alias() + " matches only a row of " + table.alias()
                             + " whose ROWTIME is not later than its own; to join the current rows, first SET 'sql.join.rows' = 'current'");
         }
-        conditions.add(Sql.of(
-                join,
-                "AND " + table.field(Pseudocolumn.LOGRAFT_AS_OF) + " = " + stream.field(Pseudocolumn.LOGRAFT_AS_OF)));
+        // Releases up to 0.2.0 took the first stream's time, and the replacement of such a query must keep its joins.
+        List<Field> times =
+                scope.sources.subList(0, expressions.context.exact ? scope.sources.indexOf(table) : 1).stream()
+                        .filter(Source::isStream)
+                        .map(source -> source.field(Pseudocolumn.LOGRAFT_AS_OF))
+                        .toList();
+        conditions.add(Sql.of(join, "AND " + table.field(Pseudocolumn.LOGRAFT_AS_OF) + " =", latest(join, times)));
         return Sql.join(conditions);
+    }
+
+    /** The latest of these times. An outer join's missing partner has none. */
+    static Sql latest(ParserRuleContext node, List<Field> times) {
+        return times.size() == 1 ? Sql.of(node, times) : Sql.of(node, "ARRAY_MAX(ARRAY[", times, "])");
     }
 
     private Sql within(JoinContext join, int index) {

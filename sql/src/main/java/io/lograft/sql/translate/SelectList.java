@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -219,6 +220,15 @@ final class SelectList {
                 .filter(item -> item.identity.equals(identity))
                 .map(Item::name)
                 .findFirst();
+    }
+
+    /** The identities of the fields from which this column is computed. */
+    Stream<String> inputsOf(String name) {
+        return items.stream()
+                .filter(item -> item.name.equals(name))
+                .flatMap(item -> item.node instanceof AllColumnsContext
+                        ? Stream.of(item.identity)
+                        : scope.fields(item.node).map(Scope.Field::identity));
     }
 
     long count(List<String> identities) {

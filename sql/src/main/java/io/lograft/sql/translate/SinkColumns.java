@@ -21,12 +21,14 @@ import io.lograft.sql.syntax.Words;
 import io.lograft.sql.translate.Scope.Field;
 import io.lograft.sql.translate.Scope.Source;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +73,7 @@ final class SinkColumns {
             throw new SqlError(select, "the result has only key columns; add another, or copy one with AS_VALUE");
         }
         list.order(
-                dialect.ordersColumnsByRole() ? keys : List.of(),
+                dialect.ordersColumnsByRole() && expressions.context.filled.isEmpty() ? keys : List.of(),
                 trailing.stream().map(kind -> kind.column).toList());
         return new Translation.Result(
                 keys,
@@ -129,7 +131,7 @@ final class SinkColumns {
                 .filter(wanted)
                 .map(source -> source.field(Pseudocolumn.ROWTIME))
                 .toList();
-        return times.size() == 1 ? Sql.of(select, times) : Sql.of(select, "ARRAY_MAX(ARRAY[", times, "])");
+        return From.latest(select, times);
     }
 
     /** A record without a value is a deletion to many consumers. It has no value columns to filter or join by, or to take a new key from. */
@@ -146,11 +148,7 @@ final class SinkColumns {
                                                 .map(scope::identity)
                                                 .toList()
                                                 .containsAll(own))));
-        if (scope.sources.size() > 1
-                || select.where != null
-                || !scope.exploded.isEmpty()
-                || Trees.contains(select, OverContext.class)
-                || !(keepsKey || dialect.passesTombstonesUnderNewKeys())) {
+        if (!keepsEachRecord() || !(keepsKey || dialect.passesTombstonesUnderNewKeys())) {
             return;
         }
         Field tombstone = scope.sources.get(0).field(Pseudocolumn.LOGRAFT_TOMBSTONE);
@@ -162,6 +160,27 @@ final class SinkColumns {
                             keys.get(i), value -> Sql.of(select, "CASE WHEN NOT " + tombstone + " THEN", value, "END"));
                 }
             }
+        }
+    }
+
+    private boolean keepsEachRecord() {
+        return scope.sources.size() == 1
+                && select.where == null
+                && scope.exploded.isEmpty()
+                && !isLimited()
+                && !Trees.contains(select, OverContext.class);
+    }
+
+    /** A stream's record without a value deletes a table's row, if that row's key is made of the record's whole key and nothing else. */
+    private void passDeletions(List<String> keys) {
+        Source source = scope.sources.get(0);
+        Set<String> used = keys.stream().flatMap(list::inputsOf).collect(Collectors.toCollection(HashSet::new));
+        Set<String> own = source.keys().stream().map(Field::identity).collect(Collectors.toSet());
+        Field raw = source.field(Pseudocolumn.ROWKEY.name());
+        boolean usesRawKey = raw.column().isEmpty() && used.remove(raw.identity());
+        boolean fromKey = own.containsAll(used) && (usesRawKey || (!own.isEmpty() && used.containsAll(own)));
+        if (fromKey && keepsEachRecord() && select.DISTINCT() == null && !Trees.contains(select, QueryContext.class)) {
+            addTrailing(Trailing.TOMBSTONE, Sql.of(select, source.field(Pseudocolumn.LOGRAFT_TOMBSTONE)));
         }
     }
 
@@ -275,6 +294,9 @@ final class SinkColumns {
                                 ? Sql.of(select, scope.sources.get(0).field(Pseudocolumn.LOGRAFT_AS_OF))
                                 : time(this::givesTime));
             }
+            if (scope.sources.get(0).isStream()) {
+                passDeletions(keys);
+            }
             return keys;
         }
         List<String> keys = new ArrayList<>();
@@ -315,13 +337,16 @@ final class SinkColumns {
     /** A stream's record that is inserted into a table replaces the row with the key that it has in that table's key columns. */
     private Optional<List<String>> upsertKey() {
         List<String> names = list.names();
-        return Optional.ofNullable(expressions.context.filled)
-                .filter(table -> table.columns().size() == names.size()
-                        && !scope.sources.isEmpty()
-                        && scope.sources.get(0).isStream())
-                .map(table -> IntStream.of(table.indexes(Column.Role.KEY))
-                        .mapToObj(names::get)
-                        .toList());
+        List<Column> filled = expressions.context.filled;
+        if (filled.size() != names.size()
+                || scope.sources.isEmpty()
+                || !scope.sources.get(0).isStream()) {
+            return Optional.empty();
+        }
+        return Optional.of(IntStream.range(0, filled.size())
+                .filter(i -> filled.get(i).role() == Column.Role.KEY)
+                .mapToObj(names::get)
+                .toList());
     }
 
     /** Whether a table's rows get the time of those that they are made from, instead of the time of writing. A RETENTION would delete old ones at once. */
@@ -355,8 +380,12 @@ final class SinkColumns {
                 && select.DISTINCT() == null
                 && !Trees.contains(select, QueryContext.class)
                 && !Trees.contains(select, OverContext.class)
-                && !(select.getParent().getParent() instanceof QueryContext query
-                        && (query.limit() != null || query.offset() != null));
+                && !isLimited();
+    }
+
+    private boolean isLimited() {
+        return select.getParent().getParent() instanceof QueryContext query
+                && (query.limit() != null || query.offset() != null);
     }
 
     /** A stream's join with a table is a lookup, if it has a condition and is not refused. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.flink.configuration.Configuration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -209,13 +210,47 @@ final class QueryTranslatorTest {
     """)
     void onlyAStreamsRecordsGiveATableItsHistory(String query, boolean expires, TableChanges changes) {
         Context context = new Context(QueryTranslatorTest::find, Dialect.STANDARD, LocalFlink::open)
-                .filling(find("t").orElseThrow())
+                .filling(find("t").orElseThrow().columns())
                 .withExpiringResult(expires);
         assertEquals(
                 changes,
                 QueryTranslator.translate(parse(query), Target.TABLE, context)
                         .result()
                         .changes());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    SELECT k, v FROM s                               | true
+    SELECT * FROM s                                  | true
+    SELECT CAST(k AS INT), v FROM s                  | true
+    SELECT ROWKEY, v FROM s                          | true
+    SELECT v, k FROM s                               | false
+    SELECT CONCAT(k, CAST(v AS STRING)), v FROM s    | false
+    SELECT 1, v FROM s                               | false
+    SELECT k, v FROM s WHERE v > 0                   | false
+    SELECT k, v FROM s ORDER BY v LIMIT 3            | false
+    SELECT k, name FROM s JOIN t ON v = id           | false
+    SELECT k, MAX(v) FROM s GROUP BY k               | false
+    """)
+    void aRecordWithoutAValueDeletesTheRowThatHasItsKey(String query, boolean deletes) {
+        for (boolean expires : List.of(false, true)) {
+            Context context = new Context(QueryTranslatorTest::find, Dialect.STANDARD, LocalFlink::open)
+                    .filling(find("t").orElseThrow().columns())
+                    .withExpiringResult(expires);
+            Translation translation = QueryTranslator.translate(parse(query), Target.TABLE, context);
+            assertEquals(deletes, translation.result().trailing().contains(Trailing.TOMBSTONE));
+        }
+    }
+
+    @Test
+    void aColumnListKeepsTheOrderOfTheSelectListWithKsqlDbsSemantics() {
+        Context context = new Context(QueryTranslatorTest::find, Dialect.KSQLDB, LocalFlink::open)
+                .filling(find("t").orElseThrow().columns());
+        String sql = QueryTranslator.translate(parse("SELECT v, k FROM s"), Target.STREAM, context)
+                .sql()
+                .toString();
+        assertTrue(sql.matches(".*AS `v`.*AS `k`.*"), sql);
     }
 
     @ParameterizedTest

@@ -26,6 +26,7 @@ import org.apache.flink.table.api.EnvironmentSettings;
 import org.apache.flink.table.api.TableDescriptor;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,18 @@ final class StreamTableJoinsTest {
                 "SELECT v FROM s WHERE v > (SELECT MAX(n) FROM t)",
                 "SELECT v, (SELECT COUNT(*) FROM t) FROM s EMIT CHANGES",
                 "SELECT v FROM s JOIN (SELECT n, COUNT(*) AS c FROM t GROUP BY n) g ON v = c",
+                "SELECT v FROM (SELECT DISTINCT k, v FROM s) x JOIN t ON k = id",
+                "SELECT v FROM t JOIN (SELECT k, v FROM s GROUP BY k, v) x ON k = id EMIT CHANGES",
+                "SELECT k FROM (SELECT DISTINCT k FROM s) x WHERE k IN (SELECT id FROM t)",
+                "SELECT v FROM s JOIN (SELECT k, LATEST_BY_OFFSET(v) AS w FROM r GROUP BY k) x ON s.k = x.k",
+                "SELECT v, w FROM (SELECT k, SUM(v) AS w FROM r GROUP BY k) x JOIN s ON s.k = x.k EMIT CHANGES",
+                "SELECT v FROM s WHERE k IN (SELECT k FROM r GROUP BY k HAVING COUNT(*) > 1)",
+                "SELECT v FROM s WHERE EXISTS (SELECT 1 FROM (SELECT k, MAX(v) AS w FROM r GROUP BY k) x WHERE w = s.v)",
+                "SELECT v, (SELECT MAX(v) FROM r WHERE r.k = s.k) FROM s",
+                "SELECT v FROM s WHERE v > (SELECT AVG(v) FROM s) EMIT CHANGES",
+                "SELECT v, (SELECT v FROM r ORDER BY ROWTIME DESC LIMIT 1) FROM s",
+                "SELECT w FROM s JOIN (SELECT k, v AS w, ROW_NUMBER() OVER (PARTITION BY k ORDER BY ROWTIME DESC) AS i FROM r) x ON s.k = x.k AND i = 1",
+                "SELECT w FROM s JOIN (SELECT k, v AS w, ROW_NUMBER() OVER (PARTITION BY k ORDER BY ROWTIME DESC) AS i FROM r) x ON s.k = x.k AND i = 1 EMIT CHANGES",
                 "SELECT v FROM s INTERSECT SELECT n FROM t",
                 "SELECT v FROM s EXCEPT SELECT n FROM t",
                 "SELECT v FROM s JOIN t ON k = id JOIN u ON v = m",
@@ -88,6 +101,15 @@ final class StreamTableJoinsTest {
         SELECT n FROM s JOIN t ON s.k = id JOIN r WITHIN 1 HOUR ON s.k = r.k             | [t]
         SELECT n FROM s JOIN r WITHIN 1 HOUR ON s.k = r.k JOIN t ON r.k = id EMIT CHANGES | [t]
         SELECT v FROM r WHERE v IN (SELECT n FROM s JOIN t ON k = id)                    | [t]
+        SELECT n FROM s FULL JOIN r WITHIN 1 HOUR ON s.k = r.k LEFT JOIN t ON r.k = id    | [t]
+        SELECT DISTINCT v, n FROM s JOIN t ON k = id                                     | [t]
+        SELECT v FROM s LEFT JOIN t ON k = id WHERE id IS NULL EMIT CHANGES              | [t]
+        SELECT v FROM s WHERE k NOT IN (SELECT DISTINCT k FROM r)                        | []
+        SELECT n FROM t WHERE n = 1 OR id IN (SELECT k FROM s)                           | []
+        SELECT n FROM t WHERE n = 1 OR EXISTS (SELECT 1 FROM s WHERE k = id)             | []
+        SELECT v FROM s WHERE v = 1 OR k IN (SELECT k FROM r)                            | []
+        SELECT v FROM s WHERE EXISTS (SELECT 1 FROM r WHERE r.k = s.k)                   | []
+        SELECT n FROM t WHERE n > (SELECT MAX(v) FROM s)                                 | []
         SELECT n, m FROM t JOIN u ON n < m                                               | []
         SELECT n FROM t WHERE id IN (SELECT k FROM s)                                    | []
         SELECT id FROM t EXCEPT SELECT k FROM s                                          | []
@@ -106,6 +128,13 @@ final class StreamTableJoinsTest {
         """)
     void aRefusalSaysWhatToWriteInstead(String join, String advice) {
         assertRefused("SELECT v FROM s JOIN " + join, advice);
+    }
+
+    @Test
+    void aLookupIsRefusedIfASubqueryHidesATimeOfTheJoinedRecord() {
+        assertRefused(
+                "SELECT n FROM s JOIN (SELECT k, v FROM r) x ON s.v = x.v JOIN t ON x.k = id",
+                "rows of t that are later");
     }
 
     private static void assertRefused(String query, String... parts) {

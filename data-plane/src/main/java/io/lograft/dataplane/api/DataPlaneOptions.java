@@ -9,10 +9,10 @@ package io.lograft.dataplane.api;
  * @param silentFollowerMs a follower from which nothing is heard for this long while data waits leaves the ISR; also when
  *     either end takes a link for dead
  * @param controllerSessionTimeoutMs after two of these without the controller a leader refuses to append
- * @param pushWindowBytes bytes that may be on their way to a follower and not yet acknowledged, for one loop
+ * @param pushWindowBytes bytes that may be on their way to a follower and not yet acknowledged, for all loops together
  * @param pushMessageBytes a message of pushes is closed at this size
  * @param admissionBytes bytes of produces that may wait for logs to become writable, for one loop
- * @param catchUpBytesPerSecond rate at which followers that are behind the tail cache are fed, for one link and loop
+ * @param catchUpBytesPerSecond rate at which followers outside the ISR and behind the tail cache gain on their leader, for one link and loop
  * @param boundsDelayMs for how long a moved high watermark waits for data to ride on
  */
 public record DataPlaneOptions(
@@ -25,6 +25,8 @@ public record DataPlaneOptions(
         long admissionBytes,
         long catchUpBytesPerSecond,
         long boundsDelayMs) {
+
+    private static final int HEAP_PER_WINDOW_BYTE = 128;
 
     /** The defaults for a node. */
     public static DataPlaneOptions of(int brokerId) {
@@ -39,6 +41,21 @@ public record DataPlaneOptions(
                 silentFollowerMs,
                 controllerSessionTimeoutMs,
                 pushWindowBytes,
+                pushMessageBytes,
+                admissionBytes,
+                catchUpBytesPerSecond,
+                boundsDelayMs);
+    }
+
+    /** With a window for each follower that grows with the node, so that it limits a fast partition no more than on a small node. */
+    public DataPlaneOptions withPushWindowFor(int loops, long heapBytes) {
+        long grown = Math.min((long) loops * pushWindowBytes, heapBytes / HEAP_PER_WINDOW_BYTE);
+        return new DataPlaneOptions(
+                brokerId,
+                replicaLagTimeMaxMs,
+                silentFollowerMs,
+                controllerSessionTimeoutMs,
+                (int) Math.max(pushWindowBytes, grown),
                 pushMessageBytes,
                 admissionBytes,
                 catchUpBytesPerSecond,

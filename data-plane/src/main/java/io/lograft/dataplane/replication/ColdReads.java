@@ -29,13 +29,16 @@ final class ColdReads {
     private final List<Pace> paces;
     private final ArrayDeque<PushChannel> waiting = new ArrayDeque<>();
     private final int readsMax;
+    private final boolean limitsOnlyGain;
     private int running;
     private int runningBytes;
     private boolean pumping;
     private Timer pause;
     private long nextReviewMs = Long.MIN_VALUE;
 
-    ColdReads(Outbox outbox, EventLoop loop, List<Pace> paces, int readsMax) {
+    /** @param limitsOnlyGain whether the rates leave out what the log has grown by, so that a follower always comes closer */
+    ColdReads(Outbox outbox, EventLoop loop, List<Pace> paces, int readsMax, boolean limitsOnlyGain) {
+        this.limitsOnlyGain = limitsOnlyGain;
         this.outbox = outbox;
         this.loop = loop;
         this.paces = paces;
@@ -62,11 +65,12 @@ final class ColdReads {
             runningBytes += countedBytes;
         }
 
-        /** The read has ended with so many bytes. */
-        void done(long bytes) {
+        /** The read has ended with so many bytes, of which {@code gainedBytes} bring the follower closer to the end of the log. */
+        void done(long bytes, long gainedBytes) {
             running--;
             holdsAtMost(0);
-            paces.forEach(pace -> pace.charge(bytes, loop.clock().monotonicMs()));
+            paces.forEach(pace -> pace.charge(
+                    limitsOnlyGain ? gainedBytes : bytes, loop.clock().monotonicMs()));
             pump();
         }
     }

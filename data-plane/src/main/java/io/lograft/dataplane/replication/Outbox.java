@@ -38,6 +38,7 @@ final class Outbox {
     private final DataPlaneOptions options;
     private final long windowBytes;
     private final ColdReads coldReads;
+    private final ColdReads inSyncReads;
     private final CatchUpThrottle throttle;
     private final Map<List<Pace>, ColdReads> throttled = new LinkedHashMap<>();
     private final List<PushChannel> channels = new ArrayList<>();
@@ -61,8 +62,9 @@ final class Outbox {
         this.loop = intake.context().loop();
         this.options = intake.context().options();
         this.windowBytes = Math.max(2L * options.pushMessageBytes(), options.pushWindowBytes() / loops);
-        this.coldReads =
-                new ColdReads(this, loop, List.of(new Pace(options.catchUpBytesPerSecond())), ColdReads.READS_MAX);
+        this.coldReads = new ColdReads(
+                this, loop, List.of(new Pace(options.catchUpBytesPerSecond())), ColdReads.READS_MAX, true);
+        this.inSyncReads = new ColdReads(this, loop, List.of(), ColdReads.READS_MAX, false);
         this.throttle = throttle;
     }
 
@@ -103,13 +105,18 @@ final class Outbox {
             List<Pace> paces = throttle.paces(id, follower);
             if (!paces.isEmpty()) {
                 return throttled.computeIfAbsent(
-                        paces, first -> new ColdReads(this, loop, paces, ColdReads.THROTTLED_READS_MAX));
+                        paces, first -> new ColdReads(this, loop, paces, ColdReads.THROTTLED_READS_MAX, false));
             }
         }
-        return source.log().inTailCache(offset) ? null : coldReads;
+        if (source.log().inTailCache(offset)) {
+            return null;
+        }
+        // Producers wait for a follower that is in sync, so no rate applies to it.
+        return source.isInSync() ? inSyncReads : coldReads;
     }
 
     private void pumpReads() {
+        inSyncReads.pump();
         coldReads.pump();
         if (!throttled.isEmpty()) {
             List.copyOf(throttled.values()).forEach(ColdReads::pump);
@@ -169,6 +176,7 @@ final class Outbox {
         if (boundsTimer != null) {
             boundsTimer.cancel();
         }
+        inSyncReads.close();
         coldReads.close();
         throttled.values().forEach(ColdReads::close);
         for (PushChannel channel : channels) {

@@ -57,6 +57,10 @@ final class PushChannel implements OfferAnswers, PushTarget {
     private long sentLogStart;
     private long sentUploadedEnd;
     private long unacknowledgedBytes;
+
+    /** The fewest offsets that the follower has lacked after a read, since it last was served from memory. */
+    private long smallestBacklog = Long.MAX_VALUE;
+
     private boolean marked;
     private boolean boundsMarked;
     private boolean reading;
@@ -302,7 +306,9 @@ final class PushChannel implements OfferAnswers, PushTarget {
     void read(ColdReads.Turn turn) {
         ReplicaLog log = source.log();
         long from = Math.max(nextOffset, log.localLogStartOffset());
-        log.read(from, log.endOffset(), outbox.readBytesMax(), new ReplicaLog.ReadCallback() {
+        long end = log.endOffset();
+        smallestBacklog = turn == null ? Long.MAX_VALUE : Math.min(smallestBacklog, end - from);
+        log.read(from, end, outbox.readBytesMax(), new ReplicaLog.ReadCallback() {
             @Override
             public boolean isLocalOnly() {
                 return true;
@@ -322,7 +328,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
             @Override
             public void onNoMemory() {
-                onRead(turn, 0);
+                onRead(turn, 0, 0);
                 outbox.loop().schedule(PERMIT_RETRY_MS, PushChannel.this::dataAppendedIfAny);
             }
 
@@ -332,7 +338,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
                 for (ByteBuffer batch : batches) {
                     bytes += batch.remaining();
                 }
-                onRead(turn, bytes);
+                onRead(turn, bytes, turn == null ? 0 : gainedBytes(bytes, readTo - from, end - readTo));
                 if (step == Step.ATTACHED && from > nextOffset && isAfterNext(batches)) {
                     PushSource told = source;
                     detach();
@@ -345,7 +351,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
             @Override
             public void onError(ErrorCode code, String message) {
-                onRead(turn, 0);
+                onRead(turn, 0, 0);
                 if (step == Step.ATTACHED) {
                     PushSource told = source;
                     detach();
@@ -364,11 +370,18 @@ final class PushChannel implements OfferAnswers, PushTarget {
         return batches.isEmpty() || RecordBatch.of(batches.get(0)).baseOffset() > nextOffset;
     }
 
-    private void onRead(ColdReads.Turn turn, int bytes) {
+    /** The part of a read that does more than keep up with the records that have been appended meanwhile. */
+    private long gainedBytes(int bytes, long readOffsets, long backlog) {
+        long gained = Math.min(readOffsets, smallestBacklog - backlog);
+        smallestBacklog = Math.min(smallestBacklog, backlog);
+        return gained <= 0 ? 0 : (long) ((double) bytes * gained / readOffsets);
+    }
+
+    private void onRead(ColdReads.Turn turn, int bytes, long gainedBytes) {
         reading = false;
         permit.settle(unacknowledgedBytes + bytes);
         if (turn != null) {
-            turn.done(bytes);
+            turn.done(bytes, gainedBytes);
         }
     }
 

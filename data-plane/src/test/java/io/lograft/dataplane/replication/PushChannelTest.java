@@ -1,6 +1,7 @@
 package io.lograft.dataplane.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
@@ -20,10 +21,12 @@ import io.lograft.dataplane.replica.OfferAnswers;
 import io.lograft.dataplane.replica.PushSource;
 import io.lograft.dataplane.replica.PushTarget;
 import io.lograft.dataplane.replica.ReplicaContext;
+import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.internal.v1.Ack;
 import io.lograft.proto.internal.v1.Push;
 import io.lograft.proto.internal.v1.ReplicateResponse;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +35,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing is stored or asked of the controller. */
 final class PushChannelTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new TopicId(1, 2), 0);
     private static final int EPOCH = 7;
+    private static final int RECORD_BYTES = 1 << 10;
+    private static final ByteBuffer RECORDS =
+            ByteBuffer.allocate(1 << 20).putInt(BatchLayout.LENGTH, Integer.MAX_VALUE - 100);
 
     private final Leader leader = new Leader();
     private final CatchUpThrottle throttle = new CatchUpThrottle();
@@ -63,6 +70,44 @@ final class PushChannelTest {
         leader.inSync = true;
         leader.scheduler.runFor(200);
         assertEquals(1, leader.reads);
+    }
+
+    /** A backlog of 128 MiB takes two seconds at 64 MiB/s, and somewhat longer because each pause is rounded up to whole milliseconds. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50, 400})
+    void aFollowerGainsOnItsLeaderAtTheCatchUpRateHoweverFastRecordsArrive(int recordsPerMs) {
+        long ms = catchUpMs(recordsPerMs);
+
+        assertTrue(ms >= 1_990 && ms < 2_600, () -> ms + " ms");
+    }
+
+    @Test
+    void aFollowerForWhichProducersWaitIsNotSlowedDown() {
+        leader.inSync = true;
+
+        assertTrue(catchUpMs(400) < 100);
+    }
+
+    @Test
+    void anOperatorsThrottleAlsoCountsNewRecords() {
+        throttle.limit(new CatchUpLimits(CatchUpLimits.Limit.ofAll(128_000 * RECORD_BYTES), Map.of()));
+
+        assertEquals(128 * 1_024 / (128.0 - 50), catchUpMs(50), 150);
+    }
+
+    /** How long a follower takes that lacks 128 MiB, while records arrive in bursts; at most ten seconds. */
+    private long catchUpMs(int recordsPerMs) {
+        leader.readsRecords = true;
+        leader.bytesOnDisk = 1;
+        leader.endOffset = 128 << 10;
+        long ms = 0;
+        for (; ms < 10_000 && leader.readOffset < leader.endOffset; ms++) {
+            leader.endOffset += ms % 5 == 0 ? 5L * recordsPerMs : 0;
+            leader.target.dataAppended();
+            leader.scheduler.runFor(1);
+            acknowledge(leader.readOffset);
+        }
+        return ms;
     }
 
     /** The leader detaches a channel when its follower makes an offer on a newer link, and may have truncated. */
@@ -175,7 +220,20 @@ final class PushChannelTest {
         private int reads;
         private int bytesOnDisk;
         private boolean diskFailed;
+        private boolean readsRecords;
+        private long endOffset = 10;
+        private long readOffset;
         private final List<ReplicaLog.ReadCallback> diskReads = new ArrayList<>();
+
+        /** Each record has 1 KiB, and the disk takes no time. */
+        private int readRecords(long from, int bytesMax, ReplicaLog.ReadCallback callback) {
+            int records = (int) Math.min(endOffset - from, bytesMax / RECORD_BYTES);
+            context.loop().execute(() -> {
+                readOffset = from + records;
+                callback.onBatches(List.of(RECORDS.slice(0, records * RECORD_BYTES)), readOffset);
+            });
+            return ++reads;
+        }
 
         private int read(ReplicaLog.ReadCallback callback) {
             if (diskFailed) {
@@ -208,9 +266,13 @@ final class PushChannelTest {
                     ReplicaLog.class.getClassLoader(), new Class<?>[] {ReplicaLog.class}, (log, method, arguments) -> {
                         return switch (method.getName()) {
                             case "logStartOffset", "localLogStartOffset", "uploadedEndOffset" -> 0L;
-                            case "endOffset" -> 10L;
+                            case "endOffset" -> endOffset;
                             case "inTailCache" -> bytesOnDisk == 0;
-                            case "read" -> read((ReplicaLog.ReadCallback) arguments[3]);
+                            case "read" ->
+                                readsRecords
+                                        ? readRecords((long) arguments[0], (int) arguments[2], (ReplicaLog.ReadCallback)
+                                                arguments[3])
+                                        : read((ReplicaLog.ReadCallback) arguments[3]);
                             default -> throw new AssertionError(method);
                         };
                     });

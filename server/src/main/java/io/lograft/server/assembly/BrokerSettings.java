@@ -25,6 +25,8 @@ public record BrokerSettings(NodeOptions options, DataPlaneOptions replicas, int
         return new BrokerSettings(
                 options,
                 DataPlaneOptions.of(options.nodeId().value())
+                        .withPushWindowFor(
+                                options.dataLoops(), options.machine().sizingBytes())
                         .withReplicaLagTimeMaxMs(options.get(ReplicationOptions.REPLICA_LAG_TIME_MAX))
                         .withControllerSessionTimeoutMs(sessions(options).sessionTimeoutMs()),
                 Journal.DEFAULT_FILE_BYTES);

@@ -364,6 +364,12 @@
       </dependency>
       <dependency>
         <groupId>io.lograft</groupId>
+        <artifactId>lograft-feature-tiering</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
         <artifactId>lograft-feature-registry</artifactId>
         <version>${project.version}</version>
       </dependency>

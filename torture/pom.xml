@@ -55,6 +55,12 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-feature-tiering</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The release check writes its results file. -->
       <groupId>io.lograft</groupId>
       <artifactId>lograft-bench</artifactId>

@@ -92,7 +92,8 @@ class LargeRecordsIT {
         try (Producer producer = client.producer(config)) {
             producer.send(new ProducerRecord("plain", value)).join();
         }
-        ManagedChannel channel = ManagedChannelBuilder.forTarget(nodes.bootstrapServers())
+        ManagedChannel channel = ManagedChannelBuilder.forTarget(
+                        nodes.node(1).addresses().client().toString())
                 .usePlaintext()
                 .build();
         PublishResponse published = MessagingServiceGrpc.newBlockingStub(channel)

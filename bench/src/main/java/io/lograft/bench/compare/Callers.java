@@ -1,7 +1,6 @@
 package io.lograft.bench.compare;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.lograft.base.Clock;
@@ -12,8 +11,10 @@ import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishStatus;
-import io.lograft.testkit.tls.ClientAccess;
+import io.lograft.proto.v1.PublishStreamRequest;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.NullMarked;
 
-/** Threads that each make one blocking call after the other: a transaction, or a {@code Publish}. Latencies are those of calls. */
+/** Threads that each send one request after the other: a transaction, or records through a stub. Latencies are those of requests. */
 @NullMarked
 final class Callers implements Workload {
     static final int RECORDS_PER_TRANSACTION = 10;
@@ -36,7 +37,15 @@ final class Callers implements Workload {
 
     private static final int DIGITS = 3;
 
-    private record Caller(Runnable call, Runnable close) {}
+    /** With six streams, 24 MiB are in flight, which is close to the buffer of a producer. */
+    private static final int STREAM_WINDOW = 64;
+
+    /** Once {@code window} requests are in flight, {@code receive} waits for the response to the oldest. */
+    private record Caller(int window, Runnable send, Runnable receive, Runnable close) {
+        static Caller blocking(Runnable call, Runnable close) {
+            return new Caller(1, call, () -> {}, close);
+        }
+    }
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Caller> callers;
@@ -56,39 +65,64 @@ final class Callers implements Workload {
         return new Callers(cell, values.size(), topic.clock(), index -> {
             TransactionalProducer producer =
                     topic.contestant().transactionalProducer("producer-" + index, cell.settings());
-            return new Caller(() -> producer.commit(topic.name(), cell.partitions(), values), producer::close);
+            return Caller.blocking(() -> producer.commit(topic.name(), cell.partitions(), values), producer::close);
         });
     }
 
     /** Each caller has a generated blocking stub with its own channel to one of the nodes, and knows nothing of leaders. */
-    static Callers publish(Topic topic, Cell cell, Payload payload) {
-        ClientAccess gateway = topic.contestant().gateway().orElseThrow();
-        String[] nodes = gateway.bootstrapServers().split(",", -1);
-        PublishRequest.Builder builder = PublishRequest.newBuilder().setTopic(topic.name());
-        values(payload, RECORDS_PER_PUBLISH)
-                .forEach(value -> builder.addRecords(PublishRecord.newBuilder().setValue(ByteString.copyFrom(value))));
-        PublishRequest request = builder.build();
+    static Callers publish(Topic topic, Cell cell, Payload payload, Gateways gateways) {
+        PublishRequest request = PublishRequest.newBuilder()
+                .setTopic(topic.name())
+                .addAllRecords(records(payload))
+                .build();
         return new Callers(cell, RECORDS_PER_PUBLISH, topic.clock(), index -> {
-            ManagedChannel channel = Grpc.newChannelBuilder(nodes[index % nodes.length], gateway.channelCredentials())
-                    .build();
-            return new Caller(() -> publish(channel, request), channel::shutdownNow);
+            ManagedChannel channel = gateways.open();
+            return Caller.blocking(() -> publish(channel, request), channel::shutdownNow);
         });
     }
 
     private static void publish(ManagedChannel channel, PublishRequest request) {
         try {
-            for (PublishStatus status : MessagingServiceGrpc.newBlockingStub(channel)
+            requireWritten(MessagingServiceGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(Contestant.DELIVERY_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .publish(request)
-                    .getStatusesList()) {
-                if (status.hasError()) {
-                    throw new UnacknowledgedException(
-                            "Publish refused a record: " + status.getError().getMessage());
-                }
-            }
+                    .getStatusesList());
         } catch (StatusRuntimeException failed) {
             throw new UnacknowledgedException("Publish failed: " + failed.getMessage());
         }
+    }
+
+    /** Each caller has a {@code PublishStream} with its own channel. */
+    static Callers publishStream(Topic topic, Cell cell, Payload payload, Gateways gateways) {
+        PublishStreamRequest request = PublishStreamRequest.newBuilder()
+                .setTopic(topic.name())
+                .addAllRecords(records(payload))
+                .build();
+        return new Callers(cell, RECORDS_PER_PUBLISH, topic.clock(), index -> {
+            var stream = new StubStream<>(gateways, MessagingServiceGrpc.getPublishStreamMethod());
+            return new Caller(
+                    STREAM_WINDOW,
+                    () -> stream.write(request),
+                    () -> requireWritten(stream.read().getStatusesList()),
+                    stream::close);
+        });
+    }
+
+    private static void requireWritten(List<PublishStatus> statuses) {
+        for (PublishStatus status : statuses) {
+            if (status.hasError()) {
+                throw new UnacknowledgedException(
+                        "a node refused a record: " + status.getError().getMessage());
+            }
+        }
+    }
+
+    private static List<PublishRecord> records(Payload payload) {
+        return values(payload, RECORDS_PER_PUBLISH).stream()
+                .map(value -> PublishRecord.newBuilder()
+                        .setValue(ByteString.copyFrom(value))
+                        .build())
+                .toList();
     }
 
     private static List<byte[]> values(Payload payload, int count) {
@@ -109,12 +143,21 @@ final class Callers implements Workload {
 
     private Histogram callUntil(Caller caller, long endNs) {
         Histogram latencies = new Histogram(DIGITS);
+        Queue<Long> sentNs = new ArrayDeque<>();
         do {
-            long beginNs = clock.monotonicNs();
-            caller.call().run();
-            latencies.recordValue(clock.monotonicNs() - beginNs);
+            do {
+                sentNs.add(clock.monotonicNs());
+                caller.send().run();
+            } while (sentNs.size() < caller.window());
+            receive(caller, sentNs.remove(), latencies);
         } while (clock.monotonicNs() < endNs);
+        sentNs.forEach(beginNs -> receive(caller, beginNs, latencies));
         return latencies;
+    }
+
+    private void receive(Caller caller, long beginNs, Histogram latencies) {
+        caller.receive().run();
+        latencies.recordValue(clock.monotonicNs() - beginNs);
     }
 
     private <T> List<T> inParallel(int count, IntFunction<T> task) {

@@ -11,9 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A consumer reads a filled topic from its beginning, again and again. Latencies are those of the last pass's polls. */
 @NullMarked
-record CatchUp(Topic backlog) implements Workload {
-    /** A GiB, which fits the page cache. */
-    static final long RECORDS = 1 << 20;
+record CatchUp(Topic backlog, long backlogRecords) implements Workload {
 
     private static final long IDLE_MS = 30_000;
 
@@ -24,9 +22,9 @@ record CatchUp(Topic backlog) implements Workload {
         long nanos = 0;
         while (true) {
             LoadFigures pass = pass(Long.MAX_VALUE, UnaryOperator.identity());
-            if (pass.records() < RECORDS) {
+            if (pass.records() < backlogRecords) {
                 throw new IllegalStateException(backlog.contestant().name() + " gave " + pass.records() + " of the "
-                        + RECORDS + " records that " + backlog.name() + " has");
+                        + backlogRecords + " records that " + backlog.name() + " has");
             }
             records += pass.records();
             bytes += pass.bytes();
@@ -40,7 +38,7 @@ record CatchUp(Topic backlog) implements Workload {
     /** Reads the topic once, for at most this long. */
     LoadFigures pass(long ms, UnaryOperator<LoadConsumer> pacing) {
         try (LoadConsumer consumer = pacing.apply(backlog.contestant().consumerFromBeginning(backlog.name()))) {
-            return new ReceiveLoop(consumer, backlog.clock(), IDLE_MS).receive(new Amount(RECORDS, ms));
+            return new ReceiveLoop(consumer, backlog.clock(), IDLE_MS).receive(new Amount(backlogRecords, ms));
         }
     }
 

@@ -6,7 +6,12 @@ import java.util.Map;
 
 /** One thing that is compared. */
 enum Cell {
+    CONTROL("control", Load.PRODUCE, 1_024, 6),
     PRODUCE_1K("produce-1k", Load.PRODUCE, 1_024, 6),
+    PRODUCE_DEFAULTS("produce-defaults", Load.PRODUCE, 1_024, 6),
+    PRODUCE_DEFAULTS_64K("produce-defaults-64k", Load.PRODUCE, 1_024, 6),
+    PRODUCE_512K("produce-512k", Load.PRODUCE, 1_024, 6),
+    PRODUCE_FSYNC("produce-fsync", Load.PRODUCE, 1_024, 6),
     PRODUCE_100B("produce-100b", Load.PRODUCE, 100, 6),
     PRODUCE_10K("produce-10k", Load.PRODUCE, 10_240, 6),
     PRODUCE_1K_1("produce-1k-1", Load.PRODUCE, 1_024, 1),
@@ -17,6 +22,10 @@ enum Cell {
     KEYED_50_PACED("keyed-50-paced", Load.PACED, 200, 300, 50),
     ZSTD_JSON("zstd-json", Load.PRODUCE, 88, 6),
     PUBLISH("publish", Load.PUBLISH, 1_024, 6, 24),
+    PUBLISH_STREAM("publish-stream", Load.PUBLISH, 1_024, 6, 6),
+    SUBSCRIBE("subscribe", Load.CATCH_UP, 1_024, 6),
+    SUBSCRIBE_100("subscribe-100", Load.FAN_OUT, 1_024, 6),
+    RECEIVE("receive", Load.QUEUE, 100, 6),
     LATENCY("latency", Load.PACED, 1_024, 1),
     LATENCY_HALF("latency-half", Load.HALF, 1_024, 6),
     END_TO_END("e2e", Load.END_TO_END, 1_024, 1),
@@ -31,8 +40,9 @@ enum Cell {
     TRANSACTIONS_1("transactions-1", Load.TRANSACTIONS, 100, 3, 1),
     TRANSACTIONS_32("transactions-32", Load.TRANSACTIONS, 100, 3, 32);
 
-    /** The cells of the published table. */
+    /** The control, and the cells of the published table. */
     static final List<Cell> DEFAULT = List.of(
+            CONTROL,
             PRODUCE_1K,
             RETENTION,
             PRODUCE_100B,
@@ -70,7 +80,7 @@ enum Cell {
         QUEUE,
         /** See {@link ColdRead}. */
         COLD_READ,
-        /** Callers of the gateway, which Kafka does not have. */
+        /** As many records as it takes, from the callers of a stub or from one producer of a client library. */
         PUBLISH,
         /** Each producer commits one transaction after the other. */
         TRANSACTIONS
@@ -110,8 +120,26 @@ enum Cell {
         return producers;
     }
 
+    /** The subject and the peer, unless the user names others. */
+    List<Competitor> pair() {
+        return switch (this) {
+            case CONTROL -> List.of(Competitor.LOGRAFT, Competitor.LOGRAFT);
+            case PRODUCE_FSYNC -> List.of(Competitor.LOGRAFT, Competitor.KAFKA_FSYNC);
+            case PUBLISH, PUBLISH_STREAM, SUBSCRIBE, SUBSCRIBE_100, RECEIVE ->
+                List.of(Competitor.LOGRAFT_STUB, Competitor.LOGRAFT);
+            default -> List.of(Competitor.LOGRAFT, Competitor.KAFKA);
+        };
+    }
+
+    boolean hasStubLoad() {
+        return pair().get(0).usesStub();
+    }
+
     ProducerSettings settings() {
         return switch (this) {
+            case PRODUCE_DEFAULTS, PUBLISH, PUBLISH_STREAM -> ProducerSettings.DEFAULTS;
+            case PRODUCE_DEFAULTS_64K, PRODUCE_FSYNC -> ProducerSettings.DEFAULTS_AND_64K;
+            case PRODUCE_512K -> ProducerSettings.LARGE_BATCHES;
             case ZSTD_JSON -> ProducerSettings.ZSTD;
             case KEYED_50 -> ProducerSettings.KEYED;
             case KEYED_50_PACED -> ProducerSettings.KEYED_LATENCY;
@@ -139,14 +167,24 @@ enum Cell {
         };
     }
 
-    /** The rate of the warm-up before rounds at this rate. At 1,000 records a second, JIT compilation would take an hour. */
-    double warmUpPerSecond(double roundPerSecond) {
-        return this == LATENCY || this == END_TO_END ? TAIL_PER_SECOND : roundPerSecond;
+    /** The rate of the warm-up. At 1,000 records a second, JIT compilation would take an hour. */
+    double warmUpPerSecond() {
+        return this == LATENCY || this == END_TO_END ? TAIL_PER_SECOND : perSecond();
     }
 
-    /** Whether the rate is compared with the disk's limit. */
-    boolean hasDiskLimit() {
-        return load == Load.PRODUCE && producers == 1 && this != ZSTD_JSON && this != RETENTION;
+    /** Whether one topic and its clients last for a whole block. These loads write little, or nothing, and new clients are slow to start. */
+    boolean keepsTopic() {
+        return load == Load.TRANSACTIONS || load == Load.QUEUE || load == Load.CATCH_UP;
+    }
+
+    /** Retention is checked every 15 s. In short slices, one side would delete its segments while the other is measured. */
+    int sliceFactor() {
+        return this == RETENTION ? 6 : 1;
+    }
+
+    /** Whether the records that it counts are written once each. */
+    boolean countsWrites() {
+        return load != Load.CATCH_UP && load != Load.FAN_OUT;
     }
 
     @Override

@@ -8,14 +8,17 @@ import io.lograft.testkit.tls.ClientAccess;
 import io.lograft.testkit.tls.ClusterKeys;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The clusters of all competitors, each started when the first of them needs it; ended together. */
+/** Starts a cluster for each competitor, and stops them all together. */
 final class Clusters implements AutoCloseable {
     private static final int NODES = 3;
 
@@ -26,10 +29,6 @@ final class Clusters implements AutoCloseable {
     private final Map<String, String> login;
     private final List<Closeable> open = new ArrayList<>();
 
-    private LograftCluster lograft;
-    private LograftCluster baseline;
-    private LocalCluster kafka;
-
     Clusters(Path directory, @Nullable EqualTls tls) {
         this.directory = directory;
 
@@ -38,16 +37,19 @@ final class Clusters implements AutoCloseable {
         this.login = tls == null ? Map.of() : tls.load();
     }
 
-    Contestant contestant(Competitor competitor) throws IOException {
-        String name = competitor.toString();
+    /** Starts a new cluster. The name begins with the competitor's, and is not used for another one. */
+    Contestant start(Competitor competitor, String name) throws IOException {
         Contestant contestant = switch (competitor) {
-            case LOGRAFT -> new LograftContestant(name, lograft(), "ack", login);
-            case LOGRAFT_ASYNC -> new LograftContestant(name, lograft(), "async", login);
-            case LOGRAFT_KAFKA_CLIENT -> new KafkaClientOnLograft(name, lograft(), login);
-            case LOGRAFT_BASELINE -> new LograftContestant(name, baseline(), "ack", login);
-            case LOGRAFT_BASELINE_KAFKA_CLIENT -> new KafkaClientOnLograft(name, baseline(), login);
-            case KAFKA -> new KafkaContestant(name, kafka(), Map.of(), adminLogin, login);
-            case KAFKA_FSYNC -> new KafkaContestant(name, kafka(), Map.of("flush.messages", "1"), adminLogin, login);
+            case LOGRAFT, LOGRAFT_BASELINE -> new LograftContestant(name, startLograft(name, competitor), "ack", login);
+            case LOGRAFT_ASYNC -> new LograftContestant(name, startLograft(name, competitor), "async", login);
+            case LOGRAFT_KAFKA_CLIENT, LOGRAFT_BASELINE_KAFKA_CLIENT ->
+                new KafkaClientOnLograft(name, startLograft(name, competitor), login);
+            case LOGRAFT_STUB, LOGRAFT_BASELINE_STUB -> new StubOnLograft(name, startLograft(name, competitor), login);
+            case KAFKA ->
+                new KafkaContestant(name, startKafka(name, KafkaJava.AS_SHIPPED), Map.of(), adminLogin, login);
+            case KAFKA_FSYNC ->
+                new KafkaContestant(
+                        name, startKafka(name, KafkaJava.AS_SHIPPED), Map.of("flush.messages", "1"), adminLogin, login);
             case KAFKA_SERIAL ->
                 new KafkaContestant(name, startKafka(name, KafkaJava.SERIAL), Map.of(), adminLogin, login);
         };
@@ -55,29 +57,34 @@ final class Clusters implements AutoCloseable {
         return contestant;
     }
 
-    private LograftCluster lograft() throws IOException {
-        if (lograft == null) {
-            lograft = startLograft("lograft", BenchCommand.distribution());
+    /** The name of the distribution or of the broker's jar, which includes the version. */
+    static String software(Competitor competitor) throws IOException {
+        if (!competitor.isKafka()) {
+            return distribution(competitor).toFile().getName();
         }
-        return lograft;
+        try (Stream<Path> jars = Files.list(BenchCommand.kafkaLibraries())) {
+            return jars.map(jar -> jar.toFile().getName())
+                    .filter(name -> name.startsWith("kafka_"))
+                    .collect(Collectors.joining(", "));
+        }
     }
 
-    private LograftCluster baseline() throws IOException {
+    private static Path distribution(Competitor competitor) throws IOException {
+        if (!competitor.isBaseline()) {
+            return BenchCommand.distribution();
+        }
         String other = System.getenv("LOGRAFT_BASELINE");
         if (other == null) {
             throw new IOException(
                     "LOGRAFT_BASELINE is not set; set it to a distribution, such as the output of `torture/release COMMIT`");
         }
-        if (baseline == null) {
-            baseline = startLograft("baseline", Path.of(other));
-        }
-        return baseline;
+        return Path.of(other);
     }
 
-    private LograftCluster startLograft(String name, Path home) throws IOException {
+    private LograftCluster startLograft(String name, Competitor competitor) throws IOException {
         ClusterKeys keys = tls == null ? null : tls.keys();
-        LograftCluster cluster =
-                LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, directory.resolve(name), home, keys, Map.of());
+        LograftCluster cluster = LograftCluster.withHeap(
+                KafkaJava.HEAP_LIMIT, directory.resolve(name), distribution(competitor), keys, Map.of());
         open.add(cluster);
         if (tls != null) {
             tls.admitToLograft(cluster.admin(), cluster.firstNodePort());
@@ -85,19 +92,12 @@ final class Clusters implements AutoCloseable {
         return cluster;
     }
 
-    private LocalCluster kafka() throws IOException {
-        if (kafka == null) {
-            kafka = startKafka("kafka", KafkaJava.AS_SHIPPED);
-        }
-        return kafka;
-    }
-
     private LocalCluster startKafka(String name, List<String> jvmOptions) throws IOException {
         KafkaJava java = new KafkaJava(BenchCommand.kafkaLibraries(), jvmOptions);
         Map<String, String> options = new HashMap<>(tls == null ? Map.of() : tls.kafkaOptions());
-        // The next round waits for the files of a deleted topic, which Kafka would keep for a minute.
+        // The next slice waits for the files of a deleted topic, which Kafka would keep for a minute.
         options.put("log.segment.delete.delay.ms", "1000");
-        // As often as Lograft checks. At the default of five minutes, nothing would be deleted during a round.
+        // As often as Lograft checks. At the default of five minutes, nothing would be deleted during a slice.
         options.put("log.retention.check.interval.ms", "15000");
         options.put("log.initial.task.delay.ms", "1000");
         LocalCluster cluster = KafkaCluster.start(directory.resolve(name), NODES, java, options, adminLogin);

@@ -18,21 +18,22 @@ final class ColdRead implements Workload {
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final OneProducer producer;
-    private final Topic backlog;
+    private final CatchUp reader;
     private double readMibPerSecond;
 
-    ColdRead(OneProducer producer, Topic backlog) {
+    ColdRead(OneProducer producer, CatchUp reader) {
         this.producer = producer;
-        this.backlog = backlog;
+        this.reader = reader;
     }
 
     @Override
     public LoadFigures run(long ms) throws IOException, InterruptedException {
+        Topic backlog = reader.backlog();
         Clock clock = backlog.clock();
         backlog.evict();
         long endMs = clock.monotonicMs() + ms;
         var produced = thread.submit(() -> producer.run(ms));
-        CatchUp reader = new CatchUp(backlog);
+
         UnaryOperator<LoadConsumer> pacing = consumer -> new PacedConsumer(consumer, clock, READ_MIB_PER_SECOND);
         double gib = reader.pass(ms, pacing).gib();
         while (clock.monotonicMs() < endMs) {

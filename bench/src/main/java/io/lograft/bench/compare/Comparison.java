@@ -1,115 +1,130 @@
 package io.lograft.bench.compare;
 
 import io.lograft.base.Clock;
-import io.lograft.bench.results.Value;
+import io.lograft.base.real.SystemClock;
+import io.lograft.bench.WorkingDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Runs cells, the contestants in a rotating order, so that a change in the machine's speed affects all of them. */
+/** Compares two competitors in one cell. Each block gets a new cluster for each of them. Used once. */
 @NullMarked
 final class Comparison {
-    private static final long FIO_MS_MIN = 1_000;
+    private static final long FIO_MS = 3_000;
+    private static final int LOG_LINES = 20;
 
-    /** Each variant of fio runs for this fraction of a round. */
-    private static final int FIO_DIVISOR = 10;
+    /**
+     * What all comparisons of a run have in common.
+     *
+     * @param backlogRecords the size of the topic that a catch-up reads
+     * @param fio whether the disk's limit is measured after each block
+     */
+    record Setup(
+            Schedule schedule,
+            long backlogRecords,
+            @Nullable EqualTls tls,
+            boolean fio) {}
 
-    private final List<Contestant> contestants;
-    private final Pace pace;
-    private final Path directory;
-    private final Clock clock;
-    private final Consumer<String> progress;
-    private final Map<String, Long> warmedUpMs = new HashMap<>();
+    private final Cell cell;
+    private final List<Competitor> competitors;
+    private final Setup setup;
+    private final Clock clock = new SystemClock();
+    private final List<Side> sides;
+    private final List<String> notes = new ArrayList<>();
 
-    Comparison(List<Contestant> contestants, Pace pace, Path directory, Clock clock, Consumer<String> progress) {
-        this.contestants = contestants;
-        this.pace = pace;
-        this.directory = directory;
-        this.clock = clock;
-        this.progress = progress;
+    Comparison(Cell cell, Competitor subject, Competitor peer, Setup setup) {
+        this.cell = cell;
+        this.competitors = List.of(subject, peer);
+        this.setup = setup;
+        this.sides = List.of(
+                new Side(subject.toString(), new ArrayList<>()),
+                new Side(peer + (peer == subject ? "-2" : ""), new ArrayList<>()));
     }
 
-    /** Returns the summaries of the contestants that take part in the cell, followed by those of the disk. */
-    List<Summary> run(Cell cell) throws IOException, InterruptedException {
-        List<Trial> trials = new ArrayList<>();
-        for (Contestant contestant : contestants) {
-            if (cell.load() != Cell.Load.PUBLISH || contestant.gateway().isPresent()) {
-                trials.add(new Trial(contestant, cell, clock, new Meter(contestant, nodesBeside(contestant), clock)));
+    /** The name under which the result is saved. */
+    String name() {
+        return cell + (setup.tls() == null ? "" : "-tls") + "/" + competitors.get(0) + "/" + competitors.get(1);
+    }
+
+    Report run(Path work) throws IOException, InterruptedException {
+        for (Competitor competitor : EnumSet.copyOf(competitors)) {
+            note(competitor + " runs " + Clusters.software(competitor));
+        }
+        note("producer settings: " + cell.settings());
+        DiskLimit disk = new DiskLimit(work);
+        for (int block = 0; block < Schedule.BLOCKS; block++) {
+            try (WorkingDirectory directory = WorkingDirectory.make(work.resolve("clusters"));
+                    Clusters clusters = new Clusters(directory.path(), setup.tls())) {
+                try {
+                    runBlock(block, clusters);
+                } catch (IOException | RuntimeException failure) {
+                    printLogs(directory.path());
+                    throw failure;
+                }
+            }
+            if (setup.fio()) {
+                disk.measure(FIO_MS);
             }
         }
-        warmUp(cell, trials);
-        if (cell.load() == Cell.Load.HALF) {
-            halve(trials);
-            warmUp(cell, trials);
+        return new Report(cell, sides.get(0), sides.get(1), disk.summaries(), notes);
+    }
+
+    private void runBlock(int index, Clusters clusters) throws IOException, InterruptedException {
+        long startMs = clock.monotonicMs();
+        String label = "block " + (index + 1) + ": ";
+        Contestant[] contestants = new Contestant[sides.size()];
+        for (int side : Schedule.order(List.of(0, 1), index, 0)) {
+            progress(label + "starting " + sides.get(side).name());
+            contestants[side] =
+                    clusters.start(competitors.get(side), sides.get(side).name());
         }
-        DiskLimit disk = new DiskLimit(directory);
-        for (int i = 1; i <= pace.rounds(); i++) {
-            List<Trial> order = new ArrayList<>(trials);
-            Collections.rotate(order, 1 - i);
-            for (Trial trial : order) {
-                progress.accept(cell + ": round " + i + " of " + pace.rounds() + ", "
-                        + trial.contestant().name());
-                trial.round(pace.roundMs());
+        try (Trial subject = trial(contestants[0], contestants[1]);
+                Trial peer = trial(contestants[1], contestants[0])) {
+            Schedule schedule = setup.schedule().withLongerSlices(cell.sliceFactor());
+            Block block = new Block(index, cell, schedule, List.of(subject, peer), clock, text -> note(label + text));
+            progress(label + "warming up");
+            block.warmUp();
+            progress(label + "measuring");
+            block.measure(startMs);
+            sides.get(0).blocks().add(subject.slices());
+            sides.get(1).blocks().add(peer.slices());
+        }
+    }
+
+    private Trial trial(Contestant contestant, Contestant other) throws IOException {
+        return new Trial(
+                cell,
+                new Workloads(contestant, cell, clock, setup.backlogRecords()),
+                new Meter(contestant, other.nodes(), clock));
+    }
+
+    /** The ends of the nodes' logs, which are deleted with the directory. */
+    private static void printLogs(Path directory) throws IOException {
+        try (Stream<Path> logs = Files.find(directory, 3, (path, attributes) -> path.endsWith("node.log"))) {
+            for (Path log : logs.toList()) {
+                List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+                System.err.println(log + ":");
+                lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())
+                        .forEach(System.err::println);
             }
-            if (cell.hasDiskLimit()) {
-                progress.accept(cell + ": fio");
-                disk.measure(Math.max(FIO_MS_MIN, pace.roundMs() / FIO_DIVISOR));
-            }
-        }
-        List<Summary> summaries = new ArrayList<>();
-        for (Trial trial : trials) {
-            summaries.add(trial.end());
-        }
-        summaries.addAll(disk.summaries(cell));
-        return summaries;
-    }
-
-    private void warmUp(Cell cell, List<Trial> trials) throws IOException, InterruptedException {
-        for (Trial trial : trials) {
-            String name = trial.contestant().name();
-            progress.accept(cell + ": " + name + " warms up");
-            WarmUp warmUp = new WarmUp(
-                    Math.max(0, minimumMs(trial.contestant()) - warmedUpMs.getOrDefault(name, 0L)), pace.extensionMs());
-            trial.warmUp(warmUp, pace.roundMs());
-            warmedUpMs.merge(name, warmUp.elapsedMs(), Long::sum);
         }
     }
 
-    /** Contestants that share a cluster warm it up for each other, so one with a cluster of its own gets as much as they together. */
-    private long minimumMs(Contestant contestant) {
-        return pace.warmUpMs()
-                * contestants.stream().mapToLong(this::sharers).max().orElseThrow()
-                / sharers(contestant);
+    private void note(String text) {
+        notes.add(text);
+        progress(text);
     }
 
-    private long sharers(Contestant contestant) {
-        return contestants.stream()
-                .filter(other -> other.directory().equals(contestant.directory()))
-                .count();
-    }
-
-    private void halve(List<Trial> trials) {
-        double most = trials.stream()
-                .filter(trial -> !trial.hasGivenUp())
-                .mapToDouble(Trial::warmPerSecond)
-                .min()
-                .orElse(0);
-        progress.accept("half of the lowest maximum: " + Value.format(most / 2) + " records/s");
-        trials.forEach(trial -> trial.pace(most / 2));
-    }
-
-    /** Of other clusters only: two contestants may differ in their topics alone. */
-    private List<ProcessHandle> nodesBeside(Contestant contestant) {
-        return contestants.stream()
-                .flatMap(other -> other.nodes().stream())
-                .distinct()
-                .filter(node -> !contestant.nodes().contains(node))
-                .toList();
+    private void progress(String text) {
+        System.err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + name() + ": " + text);
     }
 }

@@ -2,7 +2,6 @@ package io.lograft.bench.compare;
 
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
-import io.lograft.testkit.tls.ClientAccess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.util.Optional;
 
 /** A cluster, with the way in which its topics keep records. Used by one thread. */
 interface Contestant extends Closeable {
-    int IN_FLIGHT = 5;
 
     /** The least that Kafka's client allows beside its other defaults; a round with a record that took longer is void anyway. */
     int DELIVERY_TIMEOUT_MS = 30_005;
@@ -30,8 +28,8 @@ interface Contestant extends Closeable {
     /** Holds the files of all nodes. */
     Path directory();
 
-    /** Where {@code Publish} is served; empty for a contestant with Kafka's client. */
-    default Optional<ClientAccess> gateway() {
+    /** Where a stub publishes; empty for a contestant with a client library. */
+    default Optional<Gateways> gateways() {
         return Optional.empty();
     }
 

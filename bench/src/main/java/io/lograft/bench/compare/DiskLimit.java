@@ -51,10 +51,6 @@ final class DiskLimit {
         }
     }
 
-    static boolean isVariant(Summary summary) {
-        return summary.competitor().startsWith(PREFIX);
-    }
-
     /** Runs each variant once, for this long. */
     void measure(long ms) throws IOException, InterruptedException {
         for (Variant variant : VARIANTS) {
@@ -90,9 +86,9 @@ final class DiskLimit {
     }
 
     /** One for each variant, in MiB/s per writer; none if nothing was measured. */
-    List<Summary> summaries(Cell cell) {
+    List<Summary> summaries() {
         return rounds.entrySet().stream()
-                .map(variant -> new Summary(cell.toString(), variant.getKey(), variant.getValue(), 0, true, List.of()))
+                .map(variant -> new Summary(variant.getKey(), variant.getValue(), List.of()))
                 .toList();
     }
 }

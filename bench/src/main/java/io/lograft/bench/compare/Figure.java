@@ -2,7 +2,7 @@ package io.lograft.bench.compare;
 
 import org.jspecify.annotations.NullMarked;
 
-/** A quantity measured in a round. Sizes count record values only, before compression. The titles are stored in results files. */
+/** A quantity measured in a slice or a round. Sizes count record values only, before compression. The titles are stored in results files. */
 @NullMarked
 enum Figure {
     RECORDS("records/s"),
@@ -13,8 +13,11 @@ enum Figure {
     P99("p99 ms"),
     P999("p99.9 ms"),
     NODE_CPU("node CPU s/GiB"),
+    NODE_CPU_WITH_WRITE_BACK("node CPU s/GiB with write-back"),
     SYSTEM_CPU("system CPU s/GiB"),
+    UTILIZATION("machine utilization, %"),
     SYNCS("log syncs/GiB"),
+    SYNC_SIZE("KiB per sync"),
     NODE_CPU_EACH("node CPU ms each"),
     SYSTEM_CPU_EACH("system CPU ms each"),
     SYNCS_EACH("log syncs each"),

@@ -70,11 +70,7 @@ abstract class KafkaClientContestant implements Contestant {
         Map<String, Object> options = bootstrap();
         options.put(ProducerConfig.ACKS_CONFIG, "all");
         options.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        options.put(ProducerConfig.BATCH_SIZE_CONFIG, settings.batchBytes());
-        options.put(ProducerConfig.BUFFER_MEMORY_CONFIG, settings.bufferBytes());
-        options.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, IN_FLIGHT);
-        options.put(ProducerConfig.LINGER_MS_CONFIG, settings.lingerMs());
-        options.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, settings.compression());
+        options.putAll(settings.kafka());
         options.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, deliveryMs);
         return options;
     }

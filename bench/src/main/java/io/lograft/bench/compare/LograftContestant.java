@@ -17,10 +17,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Lograft with its own Java client. */
-final class LograftContestant implements Contestant {
+class LograftContestant implements Contestant {
     private final String name;
     private final LograftCluster cluster;
     private final String flush;
@@ -46,11 +45,6 @@ final class LograftContestant implements Contestant {
     @Override
     public List<ProcessHandle> nodes() {
         return cluster.processes();
-    }
-
-    @Override
-    public Optional<ClientAccess> gateway() {
-        return Optional.of(load);
     }
 
     @Override
@@ -126,13 +120,7 @@ final class LograftContestant implements Contestant {
     }
 
     private static ProducerConfig config(ProducerSettings settings, int deliveryMs) {
-        return ProducerConfig.defaults()
-                .with(ProducerConfig.BATCH_SIZE, settings.batchBytes())
-                .with(ProducerConfig.BUFFER_MEMORY, settings.bufferBytes())
-                .with(ProducerConfig.MAX_IN_FLIGHT, IN_FLIGHT)
-                .with(ProducerConfig.LINGER_MS, settings.lingerMs())
-                .with(ProducerConfig.COMPRESSION_TYPE, settings.compression())
-                .with(ProducerConfig.DELIVERY_TIMEOUT_MS, deliveryMs);
+        return ProducerConfig.of(settings.lograft()).with(ProducerConfig.DELIVERY_TIMEOUT_MS, deliveryMs);
     }
 
     @Override

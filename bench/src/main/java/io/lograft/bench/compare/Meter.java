@@ -7,19 +7,23 @@ import io.lograft.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Measures what a round costs the machine, including the write-back of the dirty pages that it leaves. */
+/** Measures what a slice costs the machine, including the write-back of the dirty pages that it leaves. */
 @NullMarked
 final class Meter {
-    private static final double TICKS_PER_SECOND = 100;
+
     private static final double KIB = 1_024;
     private static final double NS_PER_SECOND = 1e9;
-    /** user, nice, system, idle, iowait, irq, softirq */
+    /** The columns of /proc/stat for user, nice, system, irq and softirq. */
     private static final int[] BUSY = {1, 2, 3, 6, 7};
+
+    /** Those for idle, iowait and steal. */
+    private static final int[] NOT_BUSY = {4, 5, 8};
 
     private final Contestant contestant;
     private final LocalNodes nodes;
@@ -34,67 +38,82 @@ final class Meter {
         this.clock = clock;
     }
 
-    /** Runs one round. The system's CPU time includes the load generator's and the write-back's. */
-    Map<Figure, Double> measure(Workload workload, Cell cell, long ms) throws IOException, InterruptedException {
+    /** Runs one slice. The system's CPU time includes the load generator's and the write-back's. */
+    Slice measure(Workload workload, Cell cell, long ms) throws IOException, InterruptedException {
         Commands.sync();
         long syncsBefore = contestant.syncs();
         double readBefore = sum("io", "read_bytes:");
-        double nodesBefore = nodeCpuSeconds();
-        double systemBefore = systemCpuSeconds();
+        ThreadTimes threadsBefore = ThreadTimes.of(contestant.nodes());
+        Sample start = sample();
 
         LoadFigures load = workload.run(ms);
 
-        double nodeCpu = nodeCpuSeconds() - nodesBefore;
-        double systemAtEnd = systemCpuSeconds();
-        long endNs = clock.monotonicNs();
+        Sample end = sample();
         Commands.sync();
-        double writeBackSeconds = (clock.monotonicNs() - endNs) / NS_PER_SECOND;
-        double systemAfter = systemCpuSeconds();
+        Sample synced = sample();
+        ThreadTimes threads = ThreadTimes.of(contestant.nodes());
         long syncs = contestant.syncs() - syncsBefore;
         if (load.records() == 0) {
             throw new UnacknowledgedException("no record arrived");
         }
 
         double seconds = load.nanos() / NS_PER_SECOND;
-        Map<Figure, Double> round = new EnumMap<>(Figure.class);
-        round.putAll(workload.extras());
-        round.put(Figure.P50, load.latencyMs().p50());
-        round.put(Figure.P99, load.latencyMs().p99());
-        round.put(Figure.P999, load.latencyMs().p999());
-        round.put(Figure.WRITE_BACK, writeBackSeconds);
-        round.put(Figure.WRITE_BACK_CPU, Math.max(0, systemAfter - systemAtEnd));
-        round.put(Figure.RSS, residentMib());
+        double nodeCpu = end.nodeCpu() - start.nodeCpu();
+        double systemCpu = synced.systemCpu() - start.systemCpu();
+        double writeBackSeconds = (synced.ns() - end.ns()) / NS_PER_SECOND;
+        double writeBackCpu = Math.max(0, synced.systemCpu() - end.systemCpu());
+        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        figures.putAll(workload.extras());
+        figures.put(Figure.P50, load.latencyMs().p50());
+        figures.put(Figure.P99, load.latencyMs().p99());
+        figures.put(Figure.P999, load.latencyMs().p999());
+        figures.put(Figure.UTILIZATION, 100 * (end.busy() - start.busy()) / (end.total() - start.total()));
+        figures.put(Figure.WRITE_BACK, writeBackSeconds);
+        figures.put(Figure.WRITE_BACK_CPU, writeBackCpu);
+        figures.put(Figure.RSS, residentMib());
         if (cell.load() == Cell.Load.CATCH_UP || cell.load() == Cell.Load.COLD_READ) {
-            round.put(Figure.DISK_READ, (sum("io", "read_bytes:") - readBefore) / KIB / KIB / seconds);
+            figures.put(Figure.DISK_READ, (sum("io", "read_bytes:") - readBefore) / KIB / KIB / seconds);
+        }
+        if (cell.countsWrites() && syncs > 0) {
+            figures.put(Figure.SYNC_SIZE, load.bytes() / KIB * Contestant.REPLICAS / syncs);
         }
         if (cell.load() == Cell.Load.TRANSACTIONS) {
             double transactions = (double) load.records() / Callers.RECORDS_PER_TRANSACTION;
-            round.put(Figure.TRANSACTIONS, transactions / seconds);
-            round.put(Figure.NODE_CPU_EACH, 1_000 * nodeCpu / transactions);
-            round.put(Figure.SYSTEM_CPU_EACH, 1_000 * (systemAfter - systemBefore) / transactions);
-            round.put(Figure.SYNCS_EACH, syncs / transactions);
-            return round;
+            figures.put(Figure.TRANSACTIONS, transactions / seconds);
+            figures.put(Figure.NODE_CPU_EACH, 1_000 * nodeCpu / transactions);
+            figures.put(Figure.SYSTEM_CPU_EACH, 1_000 * systemCpu / transactions);
+            figures.put(Figure.SYNCS_EACH, syncs / transactions);
+        } else {
+            figures.put(Figure.RECORDS, load.recordsPerSecond());
+            figures.put(Figure.MIB, load.mibPerSecond());
+            figures.put(Figure.MIB_WITH_WRITE_BACK, load.mibPerSecond() * seconds / (seconds + writeBackSeconds));
+            figures.put(Figure.NODE_CPU, nodeCpu / load.gib());
+            figures.put(Figure.NODE_CPU_WITH_WRITE_BACK, (nodeCpu + writeBackCpu) / load.gib());
+            figures.put(Figure.SYSTEM_CPU, systemCpu / load.gib());
+            figures.put(Figure.SYNCS, syncs / load.gib());
         }
-        round.put(Figure.RECORDS, load.recordsPerSecond());
-        round.put(Figure.MIB, load.mibPerSecond());
-        round.put(Figure.MIB_WITH_WRITE_BACK, load.mibPerSecond() * seconds / (seconds + writeBackSeconds));
-        round.put(Figure.NODE_CPU, nodeCpu / load.gib());
-        round.put(Figure.SYSTEM_CPU, (systemAfter - systemBefore) / load.gib());
-        round.put(Figure.SYNCS, syncs / load.gib());
-        return round;
+        return new Slice(figures, threads.since(threadsBefore, load.gib()));
     }
 
-    double nodeCpuSeconds() {
-        return nodes.cpuSeconds();
+    /** CPU seconds so far: of the contestant's nodes, of the other nodes, and of all cores while they were busy and in total. */
+    private record Sample(long ns, double nodeCpu, double otherCpu, double busy, double total) {
+        double systemCpu() {
+            return busy - otherCpu;
+        }
     }
 
-    private double systemCpuSeconds() throws IOException {
+    private Sample sample() throws IOException {
         String[] columns = Files.readAllLines(Path.of("/proc/stat")).get(0).split("\\s+", -1);
-        double ticks = 0;
-        for (int column : BUSY) {
-            ticks += Double.parseDouble(columns[column]);
-        }
-        return ticks / TICKS_PER_SECOND - others.cpuSeconds();
+        double busy = seconds(columns, BUSY);
+        return new Sample(
+                clock.monotonicNs(), nodes.cpuSeconds(), others.cpuSeconds(), busy, busy + seconds(columns, NOT_BUSY));
+    }
+
+    private static double seconds(String[] columns, int[] chosen) {
+        return Arrays.stream(chosen)
+                        .mapToDouble(column -> Double.parseDouble(columns[column]))
+                        .sum()
+                / ThreadTimes.TICKS_PER_SECOND;
     }
 
     /** Of a node, on average. */

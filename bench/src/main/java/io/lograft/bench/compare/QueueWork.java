@@ -53,6 +53,7 @@ final class QueueWork implements Workload {
         this.producer = new OneProducer(topic, cell, throttled, SendLoop.UNLIMITED, 0);
         // Kafka assigns partitions with its heartbeats, every 5 s.
         producer.run(JOIN_MS);
+        awaitAccepted(sent);
     }
 
     @Override
@@ -60,9 +61,18 @@ final class QueueWork implements Workload {
         long startNs = clock.monotonicNs();
         long before = accepted.sum();
         LoadFigures produced = producer.run(ms);
+        double nsPerRecord = (double) (clock.monotonicNs() - startNs) / Math.max(1, accepted.sum() - before);
+        // The workers must be idle during the other side's slice. The remaining records count for the cost, but not for
+        // the rate,
+        // because the last confirmations can wait for an empty fetch.
+        awaitAccepted(sent);
         long records = accepted.sum() - before;
         return new LoadFigures(
-                records, records * recordBytes, clock.monotonicNs() - startNs, produced.latencyMs(), new TreeMap<>());
+                records,
+                records * recordBytes,
+                Math.round(records * nsPerRecord),
+                produced.latencyMs(),
+                new TreeMap<>());
     }
 
     private void awaitAccepted(long records) {

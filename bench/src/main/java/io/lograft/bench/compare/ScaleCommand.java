@@ -80,6 +80,9 @@ public final class ScaleCommand extends ReportCommand {
         require(partitions >= 1 && partitions <= 99_999, "PARTITIONS must be from 1 to 99999, was " + partitions);
         require(kills >= 1, "--kills must be at least 1, was " + kills);
         require(
+                competitors.stream().noneMatch(Competitor::usesStub),
+                "this benchmark has no load for a stub; remove it from " + competitors);
+        require(
                 kills == 1 || RESTARTABLE.containsAll(competitors),
                 "--kills " + kills + " cannot run " + competitors + "; use only " + RESTARTABLE);
         out.println(
@@ -97,11 +100,8 @@ public final class ScaleCommand extends ReportCommand {
         return competitors.stream()
                 .distinct()
                 .map(competitor -> new Summary(
-                        cell(partitions),
                         competitor.toString(),
                         rounds.getOrDefault(competitor, List.of()),
-                        0,
-                        true,
                         voided.getOrDefault(competitor, List.of())))
                 .toList();
     }
@@ -110,7 +110,7 @@ public final class ScaleCommand extends ReportCommand {
         try (WorkingDirectory directory = WorkingDirectory.make(work.resolve("clusters"));
                 Clusters clusters = new Clusters(directory.path(), null)) {
 
-            Contestant contestant = clusters.contestant(competitor);
+            Contestant contestant = clusters.start(competitor, competitor.toString());
             double created = create(contestant);
             if (kills > 1) {
                 // A build that fences brokers during the creation would otherwise lose a node that leads few

@@ -17,14 +17,14 @@ record Topic(Contestant contestant, String name, Clock clock) {
     private static final long POLL_MS = 250;
     private static final long EVICTED_BYTES_MIN = 1 << 20;
 
-    /** Deletes the topic and waits until its files are gone: a disk that discards blocks would stall the next round. */
+    /** Deletes the topic and waits until its files are gone: a disk that discards blocks would stall the next slice. */
     void delete() throws IOException, InterruptedException {
         contestant.deleteTopic(name);
         long deadlineMs = clock.monotonicMs() + DELETION_LIMIT_MS;
         while (partitions(contestant.directory().toFile()).findAny().isPresent()) {
             if (clock.monotonicMs() > deadlineMs) {
                 throw new IOException("the files of topic " + name + " are still in " + contestant.directory() + " "
-                        + DELETION_LIMIT_MS + " ms after its deletion; further rounds could fill the disk");
+                        + DELETION_LIMIT_MS + " ms after its deletion; further slices could fill the disk");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }

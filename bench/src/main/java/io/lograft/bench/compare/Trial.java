@@ -1,108 +1,87 @@
 package io.lograft.bench.compare;
 
-import io.lograft.base.Clock;
-import io.lograft.cli.load.LoadFigures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** One contestant in one cell: its warm-up and its rounds. A round whose records are not acknowledged is voided and repeated. */
+/** One side in one block: its clients and its topic, which stay open but idle while the other side has its turn. */
 @NullMarked
-final class Trial {
+final class Trial implements AutoCloseable {
+    /** A topic is replaced after this much load, which bounds the disk space. */
+    static final long TOPIC_MS = 20_000;
+
+    /** New clients run for at most this long before they are measured. */
     private static final long LEAD_IN_MS = 1_500;
-    private static final long WINDOW_MS = 5_000;
 
-    /** A warm-up moves to a new topic after this long, which bounds the disk space. */
-    static final long TOPIC_MS = 30_000;
-
-    private static final int ATTEMPTS = 3;
-
-    private final Contestant contestant;
     private final Cell cell;
     private final Meter meter;
     private final Workloads workloads;
-    private final List<Map<Figure, Double>> rounds = new ArrayList<>();
-    private final List<String> voided = new ArrayList<>();
+    private final List<Slice> slices = new ArrayList<>();
     private double perSecond;
     private double warmPerSecond;
-    private long warmUpMs;
-    private boolean settled;
-    private boolean givenUp;
+    private long topicMs;
 
-    Trial(Contestant contestant, Cell cell, Clock clock, Meter meter) throws IOException {
-        this.contestant = contestant;
+    Trial(Cell cell, Workloads workloads, Meter meter) {
         this.cell = cell;
         this.meter = meter;
-        this.workloads = new Workloads(contestant, cell, clock);
-        this.perSecond = cell.perSecond();
+        this.workloads = workloads;
+        this.perSecond = cell.warmUpPerSecond();
     }
 
-    Contestant contestant() {
-        return contestant;
+    void warmUp(long ms) throws IOException, InterruptedException {
+        warmPerSecond = workloads.open(perSecond).run(ms).recordsPerSecond();
+        age(ms);
     }
 
-    /** Whether a step was voided three times in a row; the trial takes no further steps then. */
-    boolean hasGivenUp() {
-        return givenUp;
-    }
-
-    /** The rate in the last window of the warm-up. */
+    /** The rate in the last turn of the warm-up. */
     double warmPerSecond() {
         return warmPerSecond;
     }
 
-    /** Sets the rate, for a cell in which it depends on the other contestants. */
-    void pace(double recordsPerSecond) {
+    /** Sets the rate of the slices. */
+    void endWarmUp(double recordsPerSecond) throws IOException, InterruptedException {
         perSecond = recordsPerSecond;
-    }
-
-    void warmUp(WarmUp warmUp, long roundMs) throws IOException, InterruptedException {
-        long windowMs = Math.min(WINDOW_MS, roundMs);
-        while (!givenUp && !warmUp.isOver()) {
-            attempt("warm-up", cell.warmUpPerSecond(perSecond), workload -> {
-                for (long ms = 0; ms < TOPIC_MS && !warmUp.isOver(); ms += windowMs) {
-                    double cpuBefore = meter.nodeCpuSeconds();
-                    LoadFigures window = workload.run(windowMs);
-                    warmPerSecond = window.recordsPerSecond();
-                    warmUp.add(windowMs, warmPerSecond, (meter.nodeCpuSeconds() - cpuBefore) / window.gib());
-                }
-            });
+        if (!cell.keepsTopic()) {
+            release();
         }
-        warmUpMs += warmUp.elapsedMs();
-        settled = warmUp.isSettled();
     }
 
-    void round(long ms) throws IOException, InterruptedException {
-        attempt("round " + (rounds.size() + 1), perSecond, workload -> rounds.add(meter.measure(workload, cell, ms)));
-    }
-
-    private interface Step {
-        void take(Workload workload) throws IOException, InterruptedException;
-    }
-
-    private void attempt(String name, double rate, Step step) throws IOException, InterruptedException {
-        for (int attempt = 0; attempt < ATTEMPTS && !givenUp; attempt++) {
-            try {
-                Workload workload = workloads.open(rate);
-                workload.run(LEAD_IN_MS);
-                step.take(workload);
-                workloads.release();
-                return;
-            } catch (UnacknowledgedException missing) {
-                voided.add(name + ": " + missing.getMessage());
-                workloads.release();
-            }
+    Slice measure(long ms) throws IOException, InterruptedException {
+        Workload workload = workloads.open(perSecond);
+        if (topicMs == 0) {
+            workload.run(Math.min(LEAD_IN_MS, ms));
         }
-        givenUp = true;
+        Slice slice = meter.measure(workload, cell, ms);
+        age(ms);
+        return slice;
     }
 
-    /** Deletes the trial's topics, and returns its result. */
-    Summary end() throws IOException, InterruptedException {
-        workloads.end();
-        return new Summary(
-                cell.toString(), contestant.name(), rounds, TimeUnit.MILLISECONDS.toSeconds(warmUpMs), settled, voided);
+    /** Counts a slice whose pair is complete. */
+    void keep(Slice slice) {
+        slices.add(slice);
+    }
+
+    List<Slice> slices() {
+        return List.copyOf(slices);
+    }
+
+    private void age(long ms) throws IOException, InterruptedException {
+        topicMs += ms;
+        if (topicMs >= TOPIC_MS && !cell.keepsTopic()) {
+            release();
+        }
+    }
+
+    /** Closes the clients and deletes the topic. The next turn has new ones. */
+    void release() throws IOException, InterruptedException {
+        workloads.release();
+        topicMs = 0;
+    }
+
+    /** Closes the clients. The topics end with the cluster. */
+    @Override
+    public void close() {
+        workloads.closeClients();
     }
 }

@@ -24,12 +24,14 @@ final class Workloads {
     private final Cell cell;
     private final Clock clock;
     private final Payload payload;
+    private final long backlogRecords;
     private int topics;
-    private @Nullable Topic backlog;
+    private @Nullable CatchUp backlog;
     private @Nullable Topic topic;
     private @Nullable Workload open;
 
-    Workloads(Contestant contestant, Cell cell, Clock clock) throws IOException {
+    Workloads(Contestant contestant, Cell cell, Clock clock, long backlogRecords) throws IOException {
+        this.backlogRecords = backlogRecords;
         this.contestant = contestant;
         this.cell = cell;
         this.clock = clock;
@@ -48,58 +50,57 @@ final class Workloads {
         };
     }
 
-    /** The workload for a round, which {@link #release} ends. The rate applies to paced loads. */
+    /** The current workload, or a new one, which {@link #release} ends. The rate applies to paced loads. */
     Workload open(double perSecond) throws IOException, InterruptedException {
         if (open == null) {
             open = switch (cell.load()) {
                 case PRODUCE, PACED, HALF ->
                     cell.producers() == 1
-                            ? new OneProducer(roundTopic(), cell, payload, perSecond, 0)
-                            : new ManyProducers(roundTopic(), cell, payload, perSecond);
-                case END_TO_END, TAIL -> new OneProducer(roundTopic(), cell, payload, perSecond, 1);
-                case TAIL_3 -> new OneProducer(roundTopic(), cell, payload, perSecond, 3);
-                case FAN_OUT -> new FanOut(roundTopic(), cell, payload);
-                case QUEUE -> new QueueWork(roundTopic(), cell, payload, cell == Cell.QUEUE_1 ? 1 : 100);
-                case CATCH_UP -> new CatchUp(backlog());
+                            ? new OneProducer(newTopic(), cell, payload, perSecond, 0)
+                            : new ManyProducers(newTopic(), cell, payload, perSecond);
+                case END_TO_END, TAIL -> new OneProducer(newTopic(), cell, payload, perSecond, 1);
+                case TAIL_3 -> new OneProducer(newTopic(), cell, payload, perSecond, 3);
+                case FAN_OUT -> new FanOut(newTopic(), cell, payload);
+                case QUEUE -> new QueueWork(newTopic(), cell, payload, cell == Cell.QUEUE_100 ? 100 : 1);
+                case CATCH_UP -> backlog();
                 case COLD_READ -> {
-                    Topic filled = backlog();
-                    yield new ColdRead(new OneProducer(roundTopic(), cell, payload, perSecond, 0), filled);
+                    CatchUp filled = backlog();
+                    yield new ColdRead(new OneProducer(newTopic(), cell, payload, perSecond, 0), filled);
                 }
-                case TRANSACTIONS -> Callers.transactions(roundTopic(), cell, payload);
-                case PUBLISH -> Callers.publish(roundTopic(), cell, payload);
+                case TRANSACTIONS -> Callers.transactions(newTopic(), cell, payload);
+                case PUBLISH -> publish(newTopic());
             };
         }
         return open;
     }
 
-    /** Closes the round's clients and deletes its topic. Transactional producers stay, because new ones would have to warm up. */
-    void release() throws IOException, InterruptedException {
-        if (cell.load() != Cell.Load.TRANSACTIONS) {
-            closeRound();
+    private Workload publish(Topic target) {
+        Gateways gateways = contestant.gateways().orElse(null);
+        if (gateways == null) {
+            return new OneProducer(target, cell, payload, SendLoop.UNLIMITED, 0);
         }
+        return cell == Cell.PUBLISH
+                ? Callers.publish(target, cell, payload, gateways)
+                : Callers.publishStream(target, cell, payload, gateways);
     }
 
-    /** Closes and deletes everything. */
-    void end() throws IOException, InterruptedException {
-        closeRound();
-        if (backlog != null) {
-            backlog.delete();
-            backlog = null;
-        }
-    }
-
-    private void closeRound() throws IOException, InterruptedException {
+    void closeClients() {
         if (open != null) {
             open.close();
             open = null;
         }
+    }
+
+    /** Closes the clients, and deletes the topic that they write to. A backlog stays. */
+    void release() throws IOException, InterruptedException {
+        closeClients();
         if (topic != null) {
             topic.delete();
             topic = null;
         }
     }
 
-    private Topic roundTopic() {
+    private Topic newTopic() {
         Topic created = create(cell.partitions());
         topic = created;
         // One record for each partition, so that the load meets none that is still being created.
@@ -109,17 +110,17 @@ final class Workloads {
         return created;
     }
 
-    private Topic backlog() throws IOException, InterruptedException {
+    private CatchUp backlog() throws IOException, InterruptedException {
         if (backlog == null) {
-            // Until it is full, it is deleted with the round.
+            // Until it is full, a release deletes it.
             Topic filled = create(Cell.CATCH_UP.partitions());
             topic = filled;
             try (OneProducer producer = new OneProducer(filled, Cell.CATCH_UP, payload, SendLoop.UNLIMITED, 0)) {
-                producer.send(Amount.ofRecords(CatchUp.RECORDS));
+                producer.send(Amount.ofRecords(backlogRecords));
             }
             Commands.sync();
             topic = null;
-            backlog = filled;
+            backlog = new CatchUp(filled, backlogRecords);
         }
         return backlog;
     }

@@ -1,2 +1,2 @@
-/** Lograft and a real Kafka under the same load, one after the other and again: the command {@code bench/compare}. */
+/** Two clusters under the same load, in paired slices: the commands {@code bench/compare} and {@code bench/scale}. */
 package io.lograft.bench.compare;

@@ -25,8 +25,6 @@ public record Run(
         String command,
         List<String> notes,
         Map<String, Value> values) {
-    /** Follows the subject and a colon in the note that its warm-up ended before its rate was steady. */
-    public static final String NOT_SETTLED = "not settled";
 
     /** A run of this build on this machine, today. */
     public static Run here(String command, List<String> notes, Map<String, Value> values) throws IOException {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One measured quantity.
+ * One measured quantity. For a ratio of {@code bench/compare}, it is a geometric mean and its 95% interval.
  *
  * @param value the only measurement, or the median of several; null if only their range was recorded
  * @param min the lowest of several measurements, otherwise null

@@ -1,66 +1,82 @@
 package io.lograft.bench.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.bench.compare.ThreadTimes.Pool;
 import io.lograft.bench.results.Run;
 import io.lograft.bench.results.Value;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class ReportTest {
+    private static final Map<Figure, Double> SYNCING = Map.of(Figure.SYNC_SIZE, 300.0);
 
-    private static final Figure RATE = Figure.MIB_WITH_WRITE_BACK;
+    /** The machine's speed varies eightfold, but Lograft is twice as fast in every pair. */
+    private final Report report = new Report(
+            Cell.PRODUCE_1K,
+            new Side("lograft", List.of(block(SYNCING, 50, 400), block(SYNCING, 100, 200))),
+            new Side("kafka", List.of(block(Map.of(), 25, 200), block(Map.of(), 50, 100))),
+            List.of(new Summary("fio, slow", List.of(Map.of(Figure.MIB, 50.5)), List.of())),
+            List.of("block 1: voided pair 2: timeout"));
 
-    private static final List<Summary> SUMMARIES = List.of(
-            summary("kafka-fsync", RATE, 110, 90, 100),
-            summary("lograft", RATE, 200, 220),
-            summary("fio, slow", Figure.MIB, 50.5),
-            new Summary("produce-1k", "kafka", List.of(), 5, false, List.of("round 1: timeout")));
-
-    private static Summary summary(String competitor, Figure figure, double... values) {
-        List<Map<Figure, Double>> rounds =
-                Arrays.stream(values).mapToObj(value -> Map.of(figure, value)).toList();
-        return new Summary("produce-1k", competitor, rounds, 120, true, List.of());
+    private static List<Slice> block(Map<Figure, Double> others, double... rates) {
+        return Arrays.stream(rates)
+                .mapToObj(rate -> {
+                    Map<Figure, Double> figures = new HashMap<>(others);
+                    figures.put(Figure.MIB, rate);
+                    return new Slice(figures, Map.of("data-N", new Pool(rate / 100, 9), "http", new Pool(0.1, 0.3)));
+                })
+                .toList();
     }
 
     @Test
-    void theReportOfACellDividesByKafkaAndNamesWhoCompletedNoRound() {
-        String report = Report.of(Cell.PRODUCE_1K, SUMMARIES);
+    void slicesAreDividedWithinTheirPairAndAMissingFigureHasNoRatio() {
+        String text = report.markdown();
 
-        assertTrue(report.contains("| lograft : kafka-fsync | 2.1 |"), report);
-        assertTrue(report.contains("kafka: 0 rounds after 5 s of warm-up\n"), report);
-        assertTrue(report.contains("  voided round: round 1: timeout\n"), report);
-        assertTrue(report.contains("fio, slow: 50.5 MiB/s"), report);
+        assertTrue(text.contains("| MiB/s | 150 (50 to 400) | 75 (25 to 200) | 2 (2 to 2) | 2 | 2 |\n"), text);
+        assertTrue(text.contains("| KiB per sync | 300 (300 to 300) | – | – | – | – |\n"), text);
+        assertTrue(text.contains("| data-N | 1.88 | 9 |\n| http | 0.1 | 0.3 |\n"), text);
+        assertTrue(text.contains("| fio, slow | 50.5 | – |\n"), text);
+        assertTrue(text.contains("block 1: voided pair 2: timeout\n"), text);
     }
 
     @Test
-    void theSavedRunHasEveryMeasuredValueAndEveryCaveat() throws IOException {
-        Run run = Summary.run("bench/compare", SUMMARIES);
+    void theSavedRunHasTheRatiosTheSidesAndTheNotes() throws IOException {
+        Run run = report.run("bench/compare");
 
+        assertEquals("2 (2 to 2)", run.values().get("ratio: MiB/s").withRange());
+        assertEquals("2", run.values().get("ratio, kafka started first: MiB/s").withRange());
+        assertEquals(new Value(75.0, 25.0, 200.0), run.values().get("kafka: MiB/s"));
+        assertEquals(Value.of(1.875), run.values().get("lograft: busiest thread data-N, CPU s/GiB"));
+        assertEquals(Value.of(50.5), run.values().get("fio, slow: MiB/s"));
+        assertFalse(run.values().containsKey("ratio: KiB per sync"));
+        assertEquals(report.notes(), run.notes());
+    }
+
+    @Test
+    void eachCellHasItsOwnPairUnlessCompetitorsAreNamed() {
         assertEquals(
-                Map.of(
-                        "kafka-fsync: MiB/s with write-back", new Value(100.0, 90.0, 110.0),
-                        "lograft: MiB/s with write-back", new Value(210.0, 200.0, 220.0),
-                        "fio, slow: MiB/s", new Value(50.5, null, null)),
-                run.values());
+                List.of(
+                        "control/lograft/lograft",
+                        "produce-fsync/lograft/kafka-fsync",
+                        "subscribe/lograft-stub/lograft"),
+                namesOfRuns("--cell", "control,produce-fsync,subscribe"));
         assertEquals(
-                List.of("kafka: not settled after 5 s of warm-up", "kafka: voided round: round 1: timeout"),
-                run.notes());
+                List.of("e2e/lograft/kafka", "e2e/lograft-async/kafka"),
+                namesOfRuns("--cell", "e2e", "--competitors", "lograft,lograft-async,kafka"));
     }
 
-    @Test
-    void runsWithTlsOrAtEqualDurabilityDoNotReplaceThePlainOne() {
-        assertEquals("e2e", nameOfRun());
-        assertEquals("e2e-tls", nameOfRun("--tls"));
-        assertEquals("e2e-fsync", nameOfRun("--competitors", "kafka-fsync,lograft"));
-    }
-
-    private static String nameOfRun(String... arguments) {
-        return CommandLine.populateCommand(new CompareCommand(), arguments).nameOfRun(Cell.END_TO_END);
+    private static List<String> namesOfRuns(String... arguments) {
+        CompareCommand command = CommandLine.populateCommand(new CompareCommand(), arguments);
+        return command.comparisons(new Comparison.Setup(command.schedule(), 1, null, false)).stream()
+                .map(Comparison::name)
+                .toList();
     }
 }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.NullMarked;
 record PageTemplate(Map<String, Run> runs) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\??)([^;{}]+); ([^;{}]+)(?:; (\\w+))?}}");
 
+    /** In a stored run, follows the subject and a colon in the note that its warm-up ended before its rate was steady. */
+    private static final String NOT_SETTLED = "not settled";
+
     String render(String template) {
         return Arrays.stream(template.split("(?m)^(?=## )", -1))
                 .map(this::section)
@@ -83,7 +86,7 @@ record PageTemplate(Map<String, Run> runs) {
     }
 
     private static String mark(Run run, String quantity) {
-        String note = quantity.split(":", 2)[0] + ": " + Run.NOT_SETTLED;
+        String note = quantity.split(":", 2)[0] + ": " + NOT_SETTLED;
         return run.notes().stream().anyMatch(each -> each.startsWith(note)) ? "†" : "";
     }
 }

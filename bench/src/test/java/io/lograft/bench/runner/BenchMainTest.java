@@ -53,7 +53,9 @@ final class BenchMainTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "compare | --rounds 0 | --rounds must be at least 1, was 0",
+                "compare | --pairs 3 | --pairs must be even and at least 2, was 3",
+                "compare | --competitors lograft | --competitors needs at least two names",
+                "compare | --cell rss --competitors lograft-stub,lograft | the cell rss has no load for a stub",
                 "scale | --kills 2 10 kafka | --kills 2 cannot run [kafka]",
                 "groups | commits 1 2 | this cell takes 4 numbers, but got 2",
                 "queues | failover --freeze 5 | --freeze does not apply",

@@ -62,17 +62,12 @@ final class QueueWork implements Workload {
         long before = accepted.sum();
         LoadFigures produced = producer.run(ms);
         double nsPerRecord = (double) (clock.monotonicNs() - startNs) / Math.max(1, accepted.sum() - before);
-        // The workers must be idle during the other side's slice. The remaining records count for the cost, but not for
-        // the rate,
-        // because the last confirmations can wait for an empty fetch.
+        // The workers must be idle during the other side's slice. The remaining records count for the cost.
+        // They do not lower the rate, because the last confirmations can wait for an empty fetch.
         awaitAccepted(sent);
         long records = accepted.sum() - before;
-        return new LoadFigures(
-                records,
-                records * recordBytes,
-                Math.round(records * nsPerRecord),
-                produced.latencyMs(),
-                new TreeMap<>());
+        long tookNs = Math.min(clock.monotonicNs() - startNs, Math.round(records * nsPerRecord));
+        return new LoadFigures(records, records * recordBytes, tookNs, produced.latencyMs(), new TreeMap<>());
     }
 
     private void awaitAccepted(long records) {

@@ -24,7 +24,8 @@ import java.util.Map;
  * <tr><td>{@code enable.idempotence}</td><td>true</td><td>true, false</td><td>a retry never doubles or reorders records;
  * without effect with acks none</td></tr>
  * <tr><td>{@code batch.size}</td><td>65,536 bytes</td><td>1,024 to 1,048,576</td><td>a batch of one partition is closed
- * at this size, before it is compressed; a larger record travels alone</td></tr>
+ * at this size, before it is compressed; a larger record travels alone. Unless this option is set, an idempotent producer
+ * merges the batches of a backlog, up to 511 KiB</td></tr>
  * <tr><td>{@code linger.ms}</td><td>5 ms</td><td>0 to 60,000</td><td>how long a batch waits for more records; longer while the
  * partition's previous batch is overdue</td></tr>
  * <tr><td>{@code buffer.memory}</td><td>33,554,432 bytes</td><td>65,536 to 2^40</td><td>what all records that are not yet
@@ -40,7 +41,7 @@ import java.util.Map;
  * <tr><td>{@code max.in.flight.requests.per.connection}</td><td>5</td><td>1 to 5</td><td>batches of one partition that
  * are sent and not yet acknowledged; without idempotence, more than 1 may reorder on retry</td></tr>
  * <tr><td>{@code compression.type}</td><td>none</td><td>none, gzip, snappy, lz4, zstd</td><td>how the records of a batch
- * are compressed, all at once, when it is closed; all but gzip need a library of their own on the class path. lz4 takes
+ * are compressed, all at once, before it is sent; all but gzip need a library of their own on the class path. lz4 takes
  * the least time, zstd makes batches smallest</td></tr>
  * <tr><td>{@code compression.gzip.level}</td><td>6</td><td>1 to 9</td><td>higher is smaller and slower</td></tr>
  * <tr><td>{@code compression.zstd.level}</td><td>3</td><td>-7 to 19</td><td>higher is smaller and slower</td></tr>
@@ -185,8 +186,8 @@ public final class ProducerConfig {
                 acks != Acks.ACKS_NONE && Boolean.parseBoolean(get(ENABLE_IDEMPOTENCE)),
                 compression,
                 level(compression),
-                new Backoff(
-                        number(RETRY_BACKOFF_MS), Math.max(number(RETRY_BACKOFF_MS), number(RETRY_BACKOFF_MAX_MS))));
+                new Backoff(number(RETRY_BACKOFF_MS), Math.max(number(RETRY_BACKOFF_MS), number(RETRY_BACKOFF_MAX_MS))),
+                given.containsKey(BATCH_SIZE) ? 0 : ProducerSettings.MERGED_BYTES_DEFAULT);
     }
 
     private int level(Compression compression) {

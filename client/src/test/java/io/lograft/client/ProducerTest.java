@@ -50,6 +50,12 @@ class ProducerTest {
         node.close();
     }
 
+    @Test
+    void aBatchSizeThatIsSetTurnsMergingOffEvenAtItsDefault() {
+        assertEquals(511 << 10, ProducerConfig.defaults().settings().mergedBytesMax());
+        assertEquals(0, config(ProducerConfig.BATCH_SIZE, 65_536).settings().mergedBytesMax());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
     void whatIsCompressedIsReadAsItWas(String codec) {

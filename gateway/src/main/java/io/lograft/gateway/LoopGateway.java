@@ -31,7 +31,9 @@ import java.util.Set;
 /** The client's logic for the callers of one loop with one principal. Owned by that loop. */
 final class LoopGateway {
     private static final Backoff BACKOFF = new Backoff(20, 1_000);
-    private static final int BATCH_BYTES = 256 << 10;
+
+    /** Two full batches fit a merged one. */
+    private static final int BATCH_BYTES = 248 << 10;
 
     /** Largest {@code max.message.bytes} of a topic. */
     private static final int RECORD_BYTES_MAX = BatchSizes.BYTES_MAX;
@@ -51,7 +53,8 @@ final class LoopGateway {
             true,
             Compression.NONE,
             0,
-            BACKOFF);
+            BACKOFF,
+            ProducerSettings.MERGED_BYTES_DEFAULT);
 
     private static final int CONSUMER_BUFFER_BYTES = 1 << 20;
 

@@ -15,6 +15,7 @@ import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishStatus;
 import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,24 @@ class PublishStreamTest {
                 .flatMap(response -> response.getStatusesList().stream())
                 .noneMatch(PublishStatus::hasError));
         assertEquals(IntStream.range(0, 100).mapToObj(Integer::toString).toList(), bench.values(topic));
+    }
+
+    @Test
+    void aBacklogIsWrittenInMergedBatches() {
+        var stream = open(1);
+        List<String> values =
+                IntStream.range(0, 6_000).mapToObj(i -> i + " ".repeat(1_000)).toList();
+        for (int i = 0; i < values.size(); i += 1_500) {
+            stream.say(request("flights", values.subList(i, i + 1_500).toArray(String[]::new)));
+        }
+        bench.scheduler.runUntil(() -> stream.heard.size() == 4, 60_000);
+
+        assertEquals(values, bench.values(topic));
+        int largest = bench.partition(topic, 0).batches.stream()
+                .mapToInt(ByteBuffer::remaining)
+                .max()
+                .orElseThrow();
+        assertTrue(largest > 480 << 10 && largest < 512 << 10, largest + " bytes");
     }
 
     @Test

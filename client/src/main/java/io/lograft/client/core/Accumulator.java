@@ -37,6 +37,10 @@ public final class Accumulator {
 
     private final ProducerSettings settings;
     private final BatchCompressors compressors;
+
+    /** How many closed batches of a partition are made ready ahead of their turn. Later ones wait in its backlog. */
+    private final int readyAhead;
+
     private final Clock clock;
     private final Runnable wake;
     private final ReentrantLock lock = new ReentrantLock();
@@ -66,6 +70,8 @@ public final class Accumulator {
     Accumulator(ProducerSettings settings, BatchCompressors compressors, Clock clock, Rng rng, Runnable wake) {
         this.settings = settings;
         this.compressors = compressors;
+        int neededAhead = compressors == null ? 1 : settings.maxInFlight();
+        this.readyAhead = settings.merges() ? neededAhead : Integer.MAX_VALUE;
         this.clock = clock;
         this.sticky = new StickyPartitions(settings.batchBytes(), rng);
         this.wake = wake;
@@ -103,7 +109,8 @@ public final class Accumulator {
             PartitionQueue queue = queue(topic, partition >= 0 ? partition : choose(topic, key));
             if (!fill(queue, timestampMs, key, value, headers, callback, chargeBytes)) {
                 queue = keyless ? find(topic, sticky.atBatchEnd(topic)) : queue;
-                begin(queue, limit(topic), timestampMs, key, value, headers, callback, chargeBytes);
+                queue.topicBytesMax = batchBytesMax(topic);
+                begin(queue, timestampMs, key, value, headers, callback, chargeBytes);
             }
             if (keyless) {
                 sticky.count(topic, queue.id().partition(), chargeBytes);
@@ -239,10 +246,14 @@ public final class Accumulator {
      * null. Batches are taken in the order in which they were begun, whichever is compressed first.
      *
      * @param keepFilling whether an open batch stays open beyond its linger time
+     * @param mergedBytesMax batches of the backlog are merged up to this size
      */
-    ProducerBatch poll(PartitionQueue queue, long nowMs, boolean keepFilling) {
+    ProducerBatch poll(PartitionQueue queue, long nowMs, boolean keepFilling, int mergedBytesMax) {
         lock.lock();
         try {
+            while (queue.closed.size() < readyAhead && !queue.backlog.isEmpty()) {
+                makeReady(queue.pollBacklog(mergedBytesMax));
+            }
             if (!keepFilling
                     && queue.closed.isEmpty()
                     && queue.open != null
@@ -257,11 +268,10 @@ public final class Accumulator {
     }
 
     /** Bytes of the partition's next batch, before it is compressed; 0 if there is none. */
-    int nextBytes(PartitionQueue queue) {
+    int nextBytes(PartitionQueue queue, int mergedBytesMax) {
         lock.lock();
         try {
-            ProducerBatch next = queue.oldest();
-            return next == null ? 0 : next.sizeInBytes();
+            return queue.nextBytes(mergedBytesMax);
         } finally {
             lock.unlock();
         }
@@ -275,10 +285,7 @@ public final class Accumulator {
             if (oldest == null || oldest.createdMs() >= ms) {
                 return null;
             }
-            if (queue.closed.isEmpty()) {
-                queue.closeOpen();
-            }
-            return queue.closed.poll();
+            return queue.pollOldest();
         } finally {
             lock.unlock();
         }
@@ -307,8 +314,17 @@ public final class Accumulator {
         }
     }
 
+    /** Splits a merged batch that was sent. This is rare, so its parts are compressed on the loop. */
+    void split(ProducerBatch batch) {
+        batch.split(compressors == null ? part -> {} : compressors::compressNow);
+    }
+
     /** A batch is over: its callbacks were told. */
     void release(ProducerBatch batch) {
+        batch.parts().forEach(this::releasePart);
+    }
+
+    private void releasePart(ProducerBatch batch) {
         CompletableFuture<Void> waiting;
         lock.lock();
         try {
@@ -328,15 +344,12 @@ public final class Accumulator {
 
     // Under the lock.
 
-    private int limit(TopicView topic) {
+    private static int batchBytesMax(TopicView topic) {
         String configured = topic.configs().get("max.message.bytes");
-        if (configured == null) {
-            return settings.batchBytes();
-        }
         try {
-            return Math.min(settings.batchBytes(), Integer.parseInt(configured));
+            return configured == null ? Integer.MAX_VALUE : Integer.parseInt(configured);
         } catch (NumberFormatException notANumber) {
-            return settings.batchBytes();
+            return Integer.MAX_VALUE;
         }
     }
 
@@ -406,7 +419,6 @@ public final class Accumulator {
     /** Begins a batch. */
     private void begin(
             PartitionQueue queue,
-            int limitBytes,
             long timestampMs,
             byte[] key,
             byte[] value,
@@ -416,6 +428,7 @@ public final class Accumulator {
         if (fill(queue, timestampMs, key, value, headers, callback, chargeBytes)) {
             return;
         }
+        int limitBytes = Math.min(settings.batchBytes(), queue.topicBytesMax);
         ProducerBatch batch = new ProducerBatch(
                 queue, queue.nextOrder(), clock.monotonicMs(), queue.firstBytes(limitBytes), limitBytes);
         batch.tryAppend(timestampMs, key, value, headers, callback, chargeBytes);
@@ -430,6 +443,15 @@ public final class Accumulator {
     /** No more records are added to the batch that is being filled. */
     private void close(PartitionQueue queue) {
         ProducerBatch batch = queue.closeOpen();
+        if (queue.closed.size() < readyAhead && queue.backlog.isEmpty()) {
+            makeReady(batch);
+        } else {
+            queue.backlog.add(batch);
+        }
+    }
+
+    private void makeReady(ProducerBatch batch) {
+        batch.queue().closed.add(batch);
         if (compressors == null) {
             batch.ready();
         } else {

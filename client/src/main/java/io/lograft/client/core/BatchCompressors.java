@@ -32,12 +32,17 @@ final class BatchCompressors {
     /** Compresses a batch that nobody else touches, and then tells, on a worker's thread. Never blocks. */
     void compress(ProducerBatch batch, Consumer<ProducerBatch> done) {
         workers.execute(() -> {
-            RecordCompressor known = idle.poll();
-            RecordCompressor compressor = known == null ? RecordCompressor.of(compression, level) : known;
-            batch.compress(compressor);
-            giveBack(compressor);
+            compressNow(batch);
             done.accept(batch);
         });
+    }
+
+    /** Compresses on the caller's thread. */
+    void compressNow(ProducerBatch batch) {
+        RecordCompressor known = idle.poll();
+        RecordCompressor compressor = known == null ? RecordCompressor.of(compression, level) : known;
+        batch.compress(compressor);
+        giveBack(compressor);
     }
 
     /** Frees what is kept, also what is still at work as soon as it is done. */

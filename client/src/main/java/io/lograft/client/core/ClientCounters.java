@@ -27,7 +27,7 @@ public final class ClientCounters {
         recordsAcknowledged.add(batch.recordCount());
         batchesAcknowledged.increment();
         bytesAcknowledged.add(batch.sizeInBytes());
-        batchMs.add(Math.max(0, nowMs - batch.createdMs()));
+        batchMs.add(Math.max(0, nowMs - batch.parts().get(0).createdMs()));
     }
 
     void failed(ProducerBatch batch) {

@@ -25,6 +25,9 @@ import java.util.function.UnaryOperator;
  * sequence, and leaders would refuse what follows. Then the partition goes on under a new producer id: batches that
  * certainly were not taken are numbered anew, those that may have been fail as unknown, since to send them again could
  * double them.
+ *
+ * <p>A merged batch that is refused for its size or its contents is split. Its parts keep its sequence numbers, so that leaves no hole,
+ * and each part fares as if it had never been merged.
  */
 final class PartitionSender {
     /** What becomes of batches. */
@@ -51,6 +54,7 @@ final class PartitionSender {
     private final UnaryOperator<ProducerIdentity> identities;
     private final Rng rng;
     private final Outcomes outcomes;
+    private final MergeLimit mergeLimit;
 
     private final ArrayDeque<ProducerBatch> retry = new ArrayDeque<>();
     private final ArrayDeque<ProducerBatch> inFlight = new ArrayDeque<>();
@@ -82,6 +86,7 @@ final class PartitionSender {
         this.identities = identities;
         this.rng = rng;
         this.outcomes = outcomes;
+        this.mergeLimit = new MergeLimit(settings);
     }
 
     TopicIdPartition id() {
@@ -116,9 +121,9 @@ final class PartitionSender {
     }
 
     /** Bytes of what is due to be sent next, compressed or not; 0 if there is nothing. */
-    int nextBytes() {
+    int nextBytes(long nowMs) {
         return retry.isEmpty()
-                ? accumulator.nextBytes(queue)
+                ? accumulator.nextBytes(queue, mergeLimit.bytes(nowMs))
                 : retry.peek().bytes().remaining();
     }
 
@@ -135,10 +140,12 @@ final class PartitionSender {
                 return null;
             }
         }
-        if (retry.isEmpty() && windowIsFull()) {
+        if (windowIsFull()) {
             return null;
         }
-        ProducerBatch batch = retry.isEmpty() ? accumulator.poll(queue, nowMs, isBackedUp(nowMs)) : retry.poll();
+        ProducerBatch batch = retry.isEmpty()
+                ? accumulator.poll(queue, nowMs, isBackedUp(nowMs), mergeLimit.bytes(nowMs))
+                : retry.poll();
         if (batch != null && !batch.isAssigned()) {
             assign(batch);
         }
@@ -167,6 +174,7 @@ final class PartitionSender {
             return;
         }
         connection.noteLatency(nowMs - batch.sentMs());
+        mergeLimit.onAcknowledged(batch.uncompressedBytes(), nowMs);
         confirmed = true;
         failures = 0;
         outcomes.acknowledged(batch, baseOffset);
@@ -197,6 +205,9 @@ final class PartitionSender {
             // An earlier one is missing: it is on its way back too, or else it is gone for good.
             hole |= !hasEarlier(inFlight, batch) && !hasEarlier(retry, batch);
             putBack(batch);
+        } else if (batch.isMerged() && partsMayPass(batch, why.code())) {
+            split(batch);
+            atOnce |= !retriable;
         } else if (retriable) {
             if (!REFUSED_BEFORE_APPEND.contains(why.code())) {
                 batch.lostSight();
@@ -208,6 +219,29 @@ final class PartitionSender {
             outcomes.failed(batch, unknown ? Failures.unknownAfter(queue.partition(), why) : why);
         }
         settleIfAllAnswered(nowMs);
+    }
+
+    /**
+     * A leader looks for an earlier attempt before it calls a batch too large or invalid, but not before it throttles one. If it has
+     * an earlier attempt, it recognizes only the whole batch.
+     */
+    private static boolean partsMayPass(ProducerBatch batch, ErrorCode refusal) {
+        return refusal == ErrorCode.BATCH_TOO_LARGE
+                || refusal == ErrorCode.INVALID_BATCH
+                || (refusal == ErrorCode.THROTTLED && !batch.isUncertain());
+    }
+
+    private void split(ProducerBatch batch) {
+        int addedPlaces = batch.parts().size() - 1;
+        for (ProducerBatch other : sent()) {
+            if (isEarlier(batch, other)) {
+                other.takePlace(other.place() + addedPlaces);
+            }
+        }
+        nextPlace += addedPlaces;
+        accumulator.split(batch);
+        batch.parts().forEach(this::putBack);
+        mergeLimit.reset();
     }
 
     /** What is on the way will not be answered any more: its connection broke, or another node leads. */
@@ -352,7 +386,9 @@ final class PartitionSender {
      */
     private boolean windowIsFull() {
         ProducerBatch oldest = inFlight.peek();
-        return oldest != null && nextPlace - oldest.place() >= settings.maxInFlight();
+        ProducerBatch again = retry.peek();
+        long place = again != null && again.isAssigned() ? again.place() : nextPlace;
+        return oldest != null && place - oldest.place() >= settings.maxInFlight();
     }
 
     private void assign(ProducerBatch batch) {

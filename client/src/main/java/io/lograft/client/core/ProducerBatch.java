@@ -6,12 +6,14 @@ import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCompressor;
+import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -20,6 +22,9 @@ import org.apache.logging.log4j.Logger;
  * it belongs to the worker that compresses it, if there is to be one, and once it is ready and taken to the client's
  * loop. Sequence numbers are given when it is first sent, and stay with it over
  * all attempts.
+ *
+ * <p>A merged batch stands for several closed ones, its parts. They give up their bytes when it copies them, and get them back if it
+ * is {@linkplain #split split}.
  */
 final class ProducerBatch {
     /** Of a batch whose producer is not idempotent. */
@@ -31,8 +36,13 @@ final class ProducerBatch {
     private final PartitionQueue queue;
     private final long order;
     private final long createdMs;
-    private final BatchBuilder builder;
+    private final List<ProducerBatch> parts;
     private final List<RecordCallback> callbacks = new ArrayList<>();
+
+    /** Null in a merged batch until it has copied its parts, and from then on in those. */
+    private BatchBuilder builder;
+
+    private int uncompressedBytes;
     private long chargedBytes;
     private CompletableFuture<Void> done;
     private boolean ready;
@@ -54,7 +64,23 @@ final class ProducerBatch {
         this.queue = queue;
         this.order = order;
         this.createdMs = createdMs;
+        this.parts = List.of(this);
         this.builder = new BatchBuilder(initialBytes, limitBytes);
+    }
+
+    /**
+     * Merges consecutive closed batches. The bytes are copied later, outside the accumulator's lock. The batch is as old as its last
+     * part, so that no record expires early.
+     *
+     * @param bytesMax what the records take at most in one batch
+     */
+    ProducerBatch(List<ProducerBatch> parts, int bytesMax) {
+        this.queue = parts.get(0).queue;
+        this.order = parts.get(0).order;
+        this.createdMs = parts.get(parts.size() - 1).createdMs;
+        this.parts = parts;
+        this.uncompressedBytes = bytesMax;
+        parts.forEach(part -> callbacks.addAll(part.callbacks));
     }
 
     // Filling: under the accumulator's lock.
@@ -71,11 +97,31 @@ final class ProducerBatch {
         }
         callbacks.add(callback);
         chargedBytes += chargeBytes;
+        uncompressedBytes = builder.sizeInBytes();
         return true;
     }
 
     int sizeInBytes() {
         return builder.sizeInBytes();
+    }
+
+    /** An upper bound for a merged batch. */
+    int uncompressedBytes() {
+        return uncompressedBytes;
+    }
+
+    /** The most that its records take in a merged batch that begins with {@code first}, behind this many records. */
+    long bytesBehind(ProducerBatch first, int recordsBefore) {
+        return builder.bytesBehind(first.builder, recordsBefore);
+    }
+
+    /** The batches that were filled with its records: itself, unless it is merged. */
+    List<ProducerBatch> parts() {
+        return parts;
+    }
+
+    boolean isMerged() {
+        return parts.size() > 1;
     }
 
     long order() {
@@ -86,6 +132,7 @@ final class ProducerBatch {
         return createdMs;
     }
 
+    /** 0 for a merged batch, whose parts keep their charges. */
     long chargedBytes() {
         return chargedBytes;
     }
@@ -126,7 +173,18 @@ final class ProducerBatch {
 
     /** On a worker's thread, between closing and {@link #ready}. */
     void compress(RecordCompressor compressor) {
+        copyParts();
         builder.compress(compressor);
+    }
+
+    private void copyParts() {
+        if (builder == null) {
+            builder = new BatchBuilder(uncompressedBytes, uncompressedBytes);
+            for (ProducerBatch part : parts) {
+                builder.appendAll(part.builder);
+                part.builder = null;
+            }
+        }
     }
 
     // Sending: on the loop.
@@ -136,12 +194,40 @@ final class ProducerBatch {
         identity = newIdentity;
         baseSequence = sequence;
         if (bytes == null) {
+            copyParts();
             bytes = builder.build(newIdentity.id(), newIdentity.epoch(), sequence);
         } else {
             // The bytes of an earlier attempt may still wait for the socket: leave them as they are.
             bytes = ByteBuffer.wrap(
                     Arrays.copyOfRange(bytes.array(), bytes.arrayOffset(), bytes.arrayOffset() + bytes.limit()));
             RecordBatch.of(bytes).setProducer(newIdentity.id(), newIdentity.epoch(), sequence);
+        }
+    }
+
+    /**
+     * Gives the records of a merged batch that was sent back to its parts, which take over its sequence numbers and consecutive
+     * places from its own.
+     *
+     * @param compress applied to each part
+     */
+    void split(Consumer<ProducerBatch> compress) {
+        RecordCursor records = new RecordCursor().reset(RecordBatch.of(bytes));
+        int sequence = baseSequence;
+        long nextPlace = place;
+        for (ProducerBatch part : parts) {
+            part.builder = new BatchBuilder(part.uncompressedBytes, part.uncompressedBytes);
+            for (int i = 0; i < part.recordCount(); i++) {
+                if (!records.next()
+                        || !part.builder.tryAppend(
+                                records.timestamp(), records.key(), records.value(), records.headers())) {
+                    throw new IllegalStateException(this + " does not split into the batches that it was merged from");
+                }
+            }
+            compress.accept(part);
+            part.assign(identity, sequence);
+            part.place = nextPlace++;
+            part.uncertain = uncertain;
+            sequence = (sequence + part.recordCount()) & Integer.MAX_VALUE;
         }
     }
 

@@ -404,7 +404,7 @@ public final class ProducerCore implements MetadataListener {
         long youngestMs = Long.MIN_VALUE;
         int bytes = 0;
         for (PartitionSender sender : connection.waiting().toArray(new PartitionSender[0])) {
-            if (bytes > 0 && bytes + sender.nextBytes() > REQUEST_BYTES) {
+            if (bytes > 0 && bytes + sender.nextBytes(nowMs) > REQUEST_BYTES) {
                 break;
             }
             connection.waiting().remove(sender);

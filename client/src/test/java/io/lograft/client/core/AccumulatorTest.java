@@ -72,7 +72,7 @@ class AccumulatorTest {
         }
         assertFalse(append());
         PartitionQueue queue = accumulator.takeSignalled().get(0);
-        ProducerBatch first = accumulator.poll(queue, 0, false);
+        ProducerBatch first = accumulator.poll(queue, 0, false, 0);
         assertEquals(4, first.recordCount());
 
         accumulator.release(first);
@@ -114,8 +114,8 @@ class AccumulatorTest {
             append();
         }
         PartitionQueue queue = accumulator.takeSignalled().get(0);
-        ProducerBatch first = accumulator.poll(queue, 0, false);
-        assertNull(accumulator.poll(queue, 0, false), "the second one lingers");
+        ProducerBatch first = accumulator.poll(queue, 0, false, 0);
+        assertNull(accumulator.poll(queue, 0, false, 0), "the second one lingers");
 
         Thread sender = new Thread(() -> {
             try {
@@ -126,7 +126,7 @@ class AccumulatorTest {
         });
         sender.start();
         await().until(() -> !accumulator.takeSignalled().isEmpty());
-        ProducerBatch second = accumulator.poll(queue, 0, false);
+        ProducerBatch second = accumulator.poll(queue, 0, false, 0);
         assertEquals(2, second.recordCount());
         accumulator.release(first);
         sender.join();

@@ -33,6 +33,7 @@ final class FakeCluster {
     private final FakeGroups groups;
     private TopicIdPartition coordinated;
     private String clusterId = CLUSTER_ID;
+    private Map<String, String> topicConfigs = Map.of();
     private long version = 1;
     private long producerIds;
 
@@ -102,6 +103,12 @@ final class FakeCluster {
         }
         changed();
         return id;
+    }
+
+    /** Publishes these settings for all topics. */
+    void configureTopics(Map<String, String> configs) {
+        topicConfigs = configs;
+        changed();
     }
 
     void addPartition(String topic, int index) {
@@ -208,8 +215,10 @@ final class FakeCluster {
     }
 
     private Topic describe(String name, TopicId id) {
-        Topic.Builder topic =
-                Topic.newBuilder().setId(ByteString.copyFrom(id.toBytes())).setName(name);
+        Topic.Builder topic = Topic.newBuilder()
+                .setId(ByteString.copyFrom(id.toBytes()))
+                .setName(name)
+                .putAllConfigs(topicConfigs);
         for (FakePartition partition : partitions.values()) {
             if (partition.id().topicId().equals(id)) {
                 topic.addPartitions(Partition.newBuilder()

@@ -2,7 +2,9 @@ package io.lograft.client.core;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.sim.SimRng;
+import io.lograft.proto.batch.RecordBatch;
 import java.util.List;
+import java.util.function.Function;
 
 /** How often a broker refuses or is slow for no visible reason. All off at first. */
 final class FakeFaults {
@@ -15,6 +17,7 @@ final class FakeFaults {
     private int resetPerMille;
     private int garbagePerMille;
     private long commitMaxMs = 10;
+    private Function<RecordBatch, ErrorCode> rule = batch -> ErrorCode.NONE;
 
     FakeFaults(SimRng rng) {
         this.rng = rng;
@@ -31,6 +34,15 @@ final class FakeFaults {
     /** NONE, mostly. */
     ErrorCode refusal() {
         return rng.chance(refusedPerMille) ? TRANSIENT.get(rng.nextInt(TRANSIENT.size())) : ErrorCode.NONE;
+    }
+
+    /** Sets what leaders answer to a batch that they do not have yet; NONE accepts it. */
+    void validateWith(Function<RecordBatch, ErrorCode> newRule) {
+        rule = newRule;
+    }
+
+    ErrorCode validate(RecordBatch batch) {
+        return rule.apply(batch);
     }
 
     boolean unknown() {

@@ -108,7 +108,8 @@ final class FakePartition {
         return new Append(Verdict.APPENDED, stored.header().baseOffset(), stored.end());
     }
 
-    private Append check(RecordBatch batch) {
+    /** Null if the batch is the next of its producer. */
+    Append check(RecordBatch batch) {
         List<StoredBatch> own = log.stream()
                 .filter(stored -> stored.header().producerId() == batch.producerId())
                 .toList();

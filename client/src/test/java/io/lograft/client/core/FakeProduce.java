@@ -105,6 +105,11 @@ final class FakeProduce implements LinkHandler<ProduceRequest> {
             return;
         }
         FakePartition truth = broker.cluster().partition(partition);
+        ErrorCode invalid = broker.cluster().faults().validate(RecordBatch.of(bytes));
+        if (invalid != ErrorCode.NONE && truth.check(RecordBatch.of(bytes)) == null) {
+            answer(correlationId, partition, invalid, -1);
+            return;
+        }
         FakePartition.Append append = truth.append(RecordBatch.of(bytes));
         switch (append.verdict()) {
             case OUT_OF_ORDER -> answer(correlationId, partition, ErrorCode.OUT_OF_ORDER_SEQUENCE, -1);

@@ -2,6 +2,7 @@ package io.lograft.client.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Address;
@@ -41,6 +42,7 @@ class PartitionSenderTest implements PartitionSender.Outcomes, RecordCallback {
     private final TopicView topic =
             new TopicView(new TopicId(1, 2), "flights", List.of(StickyPartitionsTest.view(0, true)), Map.of(), 1);
     private final List<ErrorCode> failures = new ArrayList<>();
+    private long requests;
 
     @Test
     void withoutIdempotenceSendingResumesWhenTheLastAwaitedBatchExpires() {
@@ -60,6 +62,62 @@ class PartitionSenderTest implements PartitionSender.Outcomes, RecordCallback {
         append();
         scheduler.runFor(100);
         assertNotNull(sender.next(nowMs()));
+    }
+
+    /** The leader remembers five batches, and must still know the oldest if that is sent again. */
+    @Test
+    void thePartsOfASplitBatchCountTowardsTheWindow() {
+        ProducerSettings merging = new ProducerSettings(
+                100,
+                0,
+                1 << 20,
+                1 << 20,
+                DELIVERY_MS,
+                30_000,
+                5,
+                Acks.ACKS_ALL,
+                true,
+                Compression.NONE,
+                0,
+                new Backoff(20, 20),
+                1_000);
+        Accumulator backlog = new Accumulator(merging, null, node.clock(), node.rng("merging"), () -> {});
+        for (int i = 0; i < 500; i++) {
+            assertTrue(backlog.tryAppend(topic, 0, 1, null, new byte[50], List.of(), this));
+        }
+        PartitionSender sender = new PartitionSender(
+                backlog.takeSignalled().get(0),
+                merging,
+                backlog,
+                spent -> new ProducerIdentity(1, (short) 0),
+                node.rng("backoff"),
+                this);
+        for (int i = 0; i < 30; i++) {
+            sender.onAcknowledged(sendNext(sender), 0, nowMs());
+        }
+        long oldest = sendNext(sender);
+        long tooLarge = sendNext(sender);
+        sender.onRefused(tooLarge, new LograftException(ErrorCode.BATCH_TOO_LARGE, "lowered"), false, 0, nowMs());
+        sender.onRefused(oldest, new LograftException(ErrorCode.UNKNOWN_OUTCOME, "slow"), true, 0, nowMs());
+
+        oldest = sendNext(sender);
+        for (int i = 0; i < 4; i++) {
+            sender.onAcknowledged(sendNext(sender), 0, nowMs());
+        }
+        assertNull(sender.next(nowMs()));
+        sender.onAcknowledged(oldest, 0, nowMs());
+        assertNotNull(sender.next(nowMs()));
+        assertEquals(List.of(), failures);
+    }
+
+    private long sendNext(PartitionSender sender) {
+        sender.onSent(
+                sender.next(nowMs()),
+                ++requests,
+                0,
+                nowMs(),
+                new ProduceConnection(1, new Address("broker", 9092), null));
+        return requests;
     }
 
     private void append() {

@@ -26,6 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever breaks: no acknowledged record is lost, none is there twice, and the order is that of sending. */
 class ProducerSimulationTest {
     private static final int PARTITIONS = 4;
+    private static final int SMALL_BYTES = 160;
+    /** No more fit a batch of {@link #SMALL_BYTES}. */
+    private static final int SMALL_RECORDS = 3;
+
     private static final String TOPIC = "flights";
     private static final String PADDING = " ".repeat(20);
     private static final Set<ErrorCode> NOT_WRITTEN = EnumSet.of(ErrorCode.TIMED_OUT, ErrorCode.SHUTTING_DOWN);
@@ -90,6 +94,44 @@ class ProducerSimulationTest {
         run.checkLogs();
     }
 
+    /** Leaders lower and raise their limit without notice, so merged batches are split in every state. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void mergedRecordsArriveExactlyOnceInOrder(long seed) {
+        Run run = new Run(seed, merging(120_000, seed));
+        run.produceMergedThroughChaos(4_000);
+
+        assertEquals(List.of(), run.failures, "seed " + seed);
+        run.checkLogs();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void whatIsSaidOfMergedRecordsIsTrue(long seed) {
+        Run run = new Run(seed, merging(400, seed));
+        run.produceMergedThroughChaos(4_000);
+
+        run.checkLogs();
+    }
+
+    private static ProducerSettings merging(long deliveryTimeoutMs, long seed) {
+        Compression codec = seed % 3 == 0 ? codecOf(seed) : Compression.NONE;
+        return new ProducerSettings(
+                SMALL_BYTES,
+                5,
+                1 << 20,
+                1 << 20,
+                deliveryTimeoutMs,
+                1_000,
+                5,
+                Acks.ACKS_ALL,
+                true,
+                codec,
+                codec.minLevel(),
+                new Backoff(20, 500),
+                8 * SMALL_BYTES);
+    }
+
     private static Compression codecOf(long seed) {
         return Compression.of(1 + (int) (seed & 3));
     }
@@ -127,6 +169,8 @@ class ProducerSimulationTest {
         private final List<String> failures = new ArrayList<>();
         private TopicView topic;
         private boolean producing = true;
+        private int burstMax = 8;
+        private int merged;
 
         private Run(long seed, ProducerSettings settings) {
             scheduler = new SimScheduler(seed);
@@ -146,6 +190,19 @@ class ProducerSimulationTest {
             assertTrue(acknowledged.size() > 100, "hardly anything was written");
             assertEquals(0, producer.accumulator().usedBytes());
             close();
+        }
+
+        void produceMergedThroughChaos(long simMs) {
+            burstMax = 20;
+            cluster.faults().validateWith(batch -> {
+                if (batch.recordCount() <= SMALL_RECORDS) {
+                    return ErrorCode.NONE;
+                }
+                merged++;
+                return rng.chance(200) ? ErrorCode.BATCH_TOO_LARGE : ErrorCode.NONE;
+            });
+            produceThroughChaos(simMs);
+            assertTrue(merged > 0, "nothing was merged" + where());
         }
 
         void closeAmidChaos(long simMs) {
@@ -199,7 +256,7 @@ class ProducerSimulationTest {
             if (!producing) {
                 return;
             }
-            for (int i = rng.nextInt(8); i > 0; i--) {
+            for (int i = rng.nextInt(burstMax); i > 0; i--) {
                 send(rng.nextInt(PARTITIONS));
             }
             client.loop().schedule(rng.between(0, 6), this::produce);

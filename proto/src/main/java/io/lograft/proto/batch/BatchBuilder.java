@@ -61,6 +61,44 @@ public final class BatchBuilder {
         return true;
     }
 
+    /**
+     * Appends all records of another builder, whatever the limit. Neither may be compressed.
+     *
+     * @see #bytesBehind
+     */
+    public void appendAll(BatchBuilder other) {
+        if (compression != Compression.NONE || other.compression != Compression.NONE) {
+            throw new IllegalStateException("compressed records cannot be merged");
+        }
+        if (count == 0) {
+            baseTimestamp = other.baseTimestamp;
+        }
+        long shiftMs = other.baseTimestamp - baseTimestamp;
+        byte[] source = other.bytes;
+        for (int at = BatchLayout.RECORDS; at < other.size; count++) {
+            int attributesAt = Varints.end(source, at);
+            int end = attributesAt + (int) Varints.read(source, at);
+            long delta = Varints.read(source, attributesAt + 1) + shiftMs;
+            int keyAt = Varints.end(source, Varints.end(source, attributesAt + 1));
+            int body = 1 + Varints.sizeOf(delta) + Varints.sizeOf(count) + end - keyAt;
+            ensureCapacity(size + Varints.sizeOf(body) + body);
+            int to = writeStart(body, delta);
+            System.arraycopy(source, keyAt, bytes, to, end - keyAt);
+            size = to + end - keyAt;
+            at = end;
+        }
+        maxTimestamp = Math.max(maxTimestamp, other.maxTimestamp);
+    }
+
+    /**
+     * The most that {@link #appendAll} adds for these records to a batch that begins with {@code first} and has this many
+     * records. The deltas of each record may get longer, and its length too.
+     */
+    public long bytesBehind(BatchBuilder first, int recordsBefore) {
+        long growth = Varints.sizeOf(baseTimestamp - first.baseTimestamp) + Varints.sizeOf(recordsBefore) + 1L;
+        return size - BatchLayout.RECORDS + count * growth;
+    }
+
     /** Bytes of the batch as it stands. */
     public int sizeInBytes() {
         return size;
@@ -128,11 +166,16 @@ public final class BatchBuilder {
         bytes = Arrays.copyOf(bytes, (int) Math.max(doubled, needed));
     }
 
-    private void write(int body, long delta, byte[] key, byte[] value, List<RecordHeader> headers) {
+    /** Writes the next record up to its key, and returns the position after that. */
+    private int writeStart(int body, long delta) {
         int at = Varints.write(bytes, size, body);
         bytes[at++] = 0;
         at = Varints.write(bytes, at, delta);
-        at = Varints.write(bytes, at, count);
+        return Varints.write(bytes, at, count);
+    }
+
+    private void write(int body, long delta, byte[] key, byte[] value, List<RecordHeader> headers) {
+        int at = writeStart(body, delta);
         at = writeBytes(at, key);
         at = writeBytes(at, value);
         at = Varints.write(bytes, at, headers.size());

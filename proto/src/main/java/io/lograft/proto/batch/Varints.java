@@ -14,6 +14,26 @@ final class Varints {
         return (70 - Long.numberOfLeadingZeros(zigzag | 1)) / 7;
     }
 
+    /** Reads what {@link #write} wrote, without checks: not for bytes from elsewhere. */
+    static long read(byte[] source, int position) {
+        long zigzag = 0;
+        for (int at = position, shift = 0; ; at++, shift += 7) {
+            zigzag |= (source[at] & 0x7FL) << shift;
+            if (source[at] >= 0) {
+                return (zigzag >>> 1) ^ -(zigzag & 1);
+            }
+        }
+    }
+
+    /** The position after the varint that {@link #write} wrote at this one. */
+    static int end(byte[] source, int position) {
+        int at = position;
+        while (source[at] < 0) {
+            at++;
+        }
+        return at + 1;
+    }
+
     /** Writes at the position; returns the position after it. */
     static int write(byte[] target, int position, int value) {
         int rest = (value << 1) ^ (value >> 31);

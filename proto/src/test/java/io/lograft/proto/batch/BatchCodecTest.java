@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class BatchCodecTest {
@@ -104,6 +105,33 @@ class BatchCodecTest {
         ByteBuffer batch = builder.build(-1, (short) -1, -1);
         assertEquals(size, batch.remaining());
         assertEquals(BatchCheck.GOOD, new BatchValidator().fromClient(batch, size));
+    }
+
+    @Test
+    void mergedBuildersMakeTheBatchThatTheirRecordsWould() {
+        Random random = new Random(99);
+        for (int round = 0; round < 200; round++) {
+            BatchBuilder direct = new BatchBuilder(0, Integer.MAX_VALUE);
+            BatchBuilder merged = new BatchBuilder(0, Integer.MAX_VALUE);
+            BatchBuilder first = null;
+            for (int parts = 0; parts < 4; parts++) {
+                BatchBuilder part = new BatchBuilder(0, Integer.MAX_VALUE);
+                long baseMs = random.nextLong() >>> (1 + random.nextInt(63));
+                for (int records = 1 + random.nextInt(80); records > 0; records--) {
+                    long timestampMs = Math.max(0, baseMs - random.nextInt(100));
+                    byte[] key = random.nextBoolean() ? null : bytes("key " + records);
+                    byte[] value = bytes("v".repeat(random.nextInt(70)));
+                    List<RecordHeader> headers = random.nextBoolean() ? List.of() : List.of(new RecordHeader("h", key));
+                    part.tryAppend(timestampMs, key, value, headers);
+                    direct.tryAppend(timestampMs, key, value, headers);
+                }
+                first = first == null ? part : first;
+                long bound = merged.sizeInBytes() + part.bytesBehind(first, merged.recordCount());
+                merged.appendAll(part);
+                assertTrue(merged.sizeInBytes() <= bound, "round " + round);
+            }
+            assertEquals(direct.build(1, (short) 2, 3), merged.build(1, (short) 2, 3), "round " + round);
+        }
     }
 
     @Test

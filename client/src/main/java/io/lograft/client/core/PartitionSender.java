@@ -26,8 +26,8 @@ import java.util.function.UnaryOperator;
  * certainly were not taken are numbered anew, those that may have been fail as unknown, since to send them again could
  * double them.
  *
- * <p>A merged batch that is refused for its size or its contents is split. Its parts keep its sequence numbers, so that leaves no hole,
- * and each part fares as if it had never been merged.
+ * <p>A merged batch that is refused for its size or its contents is split. Its parts keep its sequence numbers, so that leaves no hole.
+ * If an attempt of the whole batch may have been written, its parts are uncertain until one of them is committed.
  */
 final class PartitionSender {
     /** What becomes of batches. */
@@ -175,6 +175,9 @@ final class PartitionSender {
         }
         connection.noteLatency(nowMs - batch.sentMs());
         mergeLimit.onAcknowledged(batch.uncompressedBytes(), nowMs);
+        if (settings.acks() == Acks.ACKS_ALL) {
+            batch.committed();
+        }
         confirmed = true;
         failures = 0;
         outcomes.acknowledged(batch, baseOffset);

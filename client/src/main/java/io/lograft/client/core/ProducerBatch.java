@@ -33,6 +33,11 @@ final class ProducerBatch {
     private static final Logger LOG = LogManager.getLogger(ProducerBatch.class);
     private static final int NOT_ON_THE_WAY = -1;
 
+    /** An attempt of a merged batch whose outcome is unknown. Its parts share this, which keeps none of its bytes alive. */
+    private static final class WholeAttempt {
+        private boolean ruledOut;
+    }
+
     private final PartitionQueue queue;
     private final long order;
     private final long createdMs;
@@ -56,6 +61,9 @@ final class ProducerBatch {
     private long sentMs;
     private int sentEpoch;
     private boolean uncertain;
+
+    /** Null unless this is a part of a batch that was uncertain when it was split. */
+    private WholeAttempt wholeAttempt;
 
     /**
      * @param order grows with each batch of a partition
@@ -214,6 +222,7 @@ final class ProducerBatch {
         RecordCursor records = new RecordCursor().reset(RecordBatch.of(bytes));
         int sequence = baseSequence;
         long nextPlace = place;
+        WholeAttempt attempt = uncertain ? new WholeAttempt() : null;
         for (ProducerBatch part : parts) {
             part.builder = new BatchBuilder(part.uncompressedBytes, part.uncompressedBytes);
             for (int i = 0; i < part.recordCount(); i++) {
@@ -226,7 +235,7 @@ final class ProducerBatch {
             compress.accept(part);
             part.assign(identity, sequence);
             part.place = nextPlace++;
-            part.uncertain = uncertain;
+            part.wholeAttempt = attempt;
             sequence = (sequence + part.recordCount()) & Integer.MAX_VALUE;
         }
     }
@@ -296,7 +305,14 @@ final class ProducerBatch {
 
     /** Whether some attempt may have been taken without this client knowing it. */
     boolean isUncertain() {
-        return uncertain;
+        return uncertain || (wholeAttempt != null && !wholeAttempt.ruledOut);
+    }
+
+    /** The batch is committed. If it is a part, the merged batch is not in the log and never will be: they share sequence numbers. */
+    void committed() {
+        if (wholeAttempt != null) {
+            wholeAttempt.ruledOut = true;
+        }
     }
 
     void acknowledge(long baseOffset) {

@@ -70,7 +70,8 @@ public final class Accumulator {
     Accumulator(ProducerSettings settings, BatchCompressors compressors, Clock clock, Rng rng, Runnable wake) {
         this.settings = settings;
         this.compressors = compressors;
-        int neededAhead = compressors == null ? 1 : settings.maxInFlight();
+        // The batch that is being taken counts, so it takes two for one to be compressed during the round trip.
+        int neededAhead = compressors == null ? 1 : Math.max(2, settings.maxInFlight());
         this.readyAhead = settings.merges() ? neededAhead : Integer.MAX_VALUE;
         this.clock = clock;
         this.sticky = new StickyPartitions(settings.batchBytes(), rng);

@@ -3,6 +3,7 @@ package io.lograft.client.core;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import io.lograft.base.sim.SimScheduler;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,40 @@ class AccumulatorTest {
         assertTrue(append());
         assertTrue(append());
         assertEquals(4, queue.open.recordCount());
+    }
+
+    @Test
+    void theNextBatchIsCompressedWhileTheOnlyOneIsInFlight() {
+        ProducerSettings settings = new ProducerSettings(
+                RECORD_BYTES,
+                LINGER_MS,
+                1 << 20,
+                1 << 20,
+                120_000,
+                30_000,
+                1,
+                Acks.ACKS_ALL,
+                true,
+                Compression.GZIP,
+                Compression.GZIP.minLevel(),
+                new Backoff(20, 1_000),
+                ProducerSettings.MERGED_BYTES_DEFAULT);
+        List<Runnable> work = new ArrayList<>();
+        BatchCompressors compressors =
+                new BatchCompressors(settings.compression(), settings.compressionLevel(), work::add);
+        SimNode node = new SimNode(new SimScheduler(1), "client");
+        Accumulator compressing = new Accumulator(settings, compressors, node.clock(), node.rng("sticky"), () -> {});
+        for (int i = 0; i < 20; i++) {
+            assertTrue(compressing.tryAppend(topic, 0, 1, null, new byte[RECORD_BYTES], List.of(), NOBODY));
+        }
+        PartitionQueue queue = compressing.takeSignalled().get(0);
+
+        for (int roundTrip = 0; roundTrip < 5; roundTrip++) {
+            work.forEach(Runnable::run);
+            work.clear();
+            assertNotNull(compressing.poll(queue, 0, false, 3 * RECORD_BYTES), "round trip " + roundTrip);
+        }
+        compressors.close();
     }
 
     /** Senders of many topics take turns, and topics may have thousands of partitions. */

@@ -10,16 +10,20 @@ import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.proto.batch.Compression;
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.Acks;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,9 +34,14 @@ class ProducerSimulationTest {
     /** No more fit a batch of {@link #SMALL_BYTES}. */
     private static final int SMALL_RECORDS = 3;
 
+    /** In the runs that have invalid records, one of this many is. */
+    private static final int INVALID_EVERY = 150;
+
+    private static final int SEARCHED_SEEDS_MAX = 100;
     private static final String TOPIC = "flights";
     private static final String PADDING = " ".repeat(20);
-    private static final Set<ErrorCode> NOT_WRITTEN = EnumSet.of(ErrorCode.TIMED_OUT, ErrorCode.SHUTTING_DOWN);
+    private static final Set<ErrorCode> NOT_WRITTEN =
+            EnumSet.of(ErrorCode.TIMED_OUT, ErrorCode.SHUTTING_DOWN, ErrorCode.INVALID_BATCH);
 
     static LongStream seeds() {
         long first = Long.getLong("client.sim.seed", 1L);
@@ -114,6 +123,44 @@ class ProducerSimulationTest {
         run.checkLogs();
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anInvalidRecordInAMergedBatchIsBlamedOnlyOnItsPart(long seed) {
+        Run run = new Run(seed, merging(seed % 2 == 0 ? 400 : 120_000, seed));
+        run.withInvalidRecords = true;
+        run.produceMergedThroughChaos(4_000);
+
+        assertTrue(run.failed.containsValue(ErrorCode.INVALID_BATCH), "nothing was invalid" + run.where());
+        run.checkLogs();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void whatAnEarlyCloseSaysOfMergedRecordsIsTrue(long seed) {
+        Run run = new Run(seed, merging(120_000, seed));
+        run.withInvalidRecords = seed % 2 == 0;
+        run.whileMerging(() -> run.closeAmidChaos(2_000 + 131 * seed % 1_000));
+
+        run.checkLogs();
+    }
+
+    /** These states are rare, so seeds are tried until both have occurred. */
+    @Test
+    void uncertainMergedBatchesAreRepeatedAndSplit() {
+        boolean repeated = false;
+        boolean split = false;
+        for (long seed = 1; seed <= SEARCHED_SEEDS_MAX && !(repeated && split); seed++) {
+            Run run = new Run(seed, merging(120_000, seed));
+            run.withInvalidRecords = true;
+            run.produceMergedThroughChaos(4_000);
+            run.checkLogs();
+            repeated |= run.repeatedMerged;
+            split |= run.splitUncertain;
+        }
+        assertTrue(repeated, "no leader recognized the retry of a merged batch");
+        assertTrue(split, "no uncertain merged batch was split");
+    }
+
     private static ProducerSettings merging(long deliveryTimeoutMs, long seed) {
         Compression codec = seed % 3 == 0 ? codecOf(seed) : Compression.NONE;
         return new ProducerSettings(
@@ -167,10 +214,16 @@ class ProducerSimulationTest {
         private final Map<String, Long> acknowledged = new HashMap<>();
         private final Map<String, ErrorCode> failed = new HashMap<>();
         private final List<String> failures = new ArrayList<>();
+
+        /** How often a leader had to decide on each merged batch, by its producer ID and first record. */
+        private final Map<String, Integer> decisions = new HashMap<>();
+
         private TopicView topic;
         private boolean producing = true;
         private int burstMax = 8;
-        private int merged;
+        private boolean withInvalidRecords;
+        private boolean repeatedMerged;
+        private boolean splitUncertain;
 
         private Run(long seed, ProducerSettings settings) {
             scheduler = new SimScheduler(seed);
@@ -193,16 +246,63 @@ class ProducerSimulationTest {
         }
 
         void produceMergedThroughChaos(long simMs) {
+            whileMerging(() -> produceThroughChaos(simMs));
+        }
+
+        void whileMerging(Runnable workload) {
             burstMax = 20;
-            cluster.faults().validateWith(batch -> {
-                if (batch.recordCount() <= SMALL_RECORDS) {
-                    return ErrorCode.NONE;
+            cluster.faults().validateWith(this::validate);
+            workload.run();
+            assertTrue(!decisions.isEmpty(), "nothing was merged" + where());
+        }
+
+        private ErrorCode validate(RecordBatch batch) {
+            List<String> texts = texts(batch);
+            boolean merged = texts.size() > SMALL_RECORDS;
+            String name = batch.producerId() + "/" + texts.get(0);
+            if (merged) {
+                FakePartition.Append known =
+                        cluster.partitions().get(partitionOf(texts.get(0))).check(batch);
+                if (known == null) {
+                    decisions.merge(name, 1, Integer::sum);
+                } else {
+                    repeatedMerged |= known.verdict() == FakePartition.Verdict.DUPLICATE;
                 }
-                merged++;
-                return rng.chance(200) ? ErrorCode.BATCH_TOO_LARGE : ErrorCode.NONE;
-            });
-            produceThroughChaos(simMs);
-            assertTrue(merged > 0, "nothing was merged" + where());
+            } else {
+                // The first decision would have ended or split the batch, had the producer learned of it.
+                splitUncertain |= decisions.getOrDefault(name, 0) > 1;
+            }
+            if (texts.stream().anyMatch(text -> isInvalid(numberOf(text)))) {
+                return ErrorCode.INVALID_BATCH;
+            }
+            return merged && rng.chance(200) ? ErrorCode.BATCH_TOO_LARGE : ErrorCode.NONE;
+        }
+
+        private boolean isInvalid(int number) {
+            return withInvalidRecords && number % INVALID_EVERY == INVALID_EVERY - 1;
+        }
+
+        /** Whether the record can have been in one part with an invalid one. */
+        private boolean isNearInvalid(int number) {
+            return IntStream.range(number - SMALL_RECORDS + 1, number + SMALL_RECORDS)
+                    .anyMatch(this::isInvalid);
+        }
+
+        private static List<String> texts(RecordBatch batch) {
+            List<String> texts = new ArrayList<>();
+            RecordCursor cursor = new RecordCursor().reset(batch);
+            while (cursor.next()) {
+                texts.add(new String(cursor.value(), StandardCharsets.UTF_8));
+            }
+            return texts;
+        }
+
+        private static int partitionOf(String text) {
+            return Integer.parseInt(text.substring(0, text.indexOf(' ')));
+        }
+
+        private static int numberOf(String text) {
+            return Integer.parseInt(text.substring(text.indexOf(':') + 1));
         }
 
         void closeAmidChaos(long simMs) {
@@ -294,7 +394,7 @@ class ProducerSimulationTest {
                     byte[] bytes = new byte[value.remaining()];
                     value.get(bytes);
                     String text = new String(bytes);
-                    int number = Integer.parseInt(text.substring(text.indexOf(':') + 1));
+                    int number = numberOf(text);
                     assertTrue(number > last, text + " follows " + last + where());
                     last = number;
                     Long told = acknowledged.remove(text);
@@ -326,6 +426,9 @@ class ProducerSimulationTest {
             @Override
             public void onFailed(LograftException why) {
                 once();
+                assertTrue(
+                        why.code() != ErrorCode.INVALID_BATCH || isNearInvalid(numberOf(text)),
+                        text + " failed for a record of another part" + where());
                 failed.put(text, why.code());
                 failures.add(text + " " + why.getMessage());
             }

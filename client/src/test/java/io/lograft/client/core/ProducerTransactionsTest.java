@@ -20,14 +20,18 @@ import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.Compression;
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.Acks;
 import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
 import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.InitTransactionsResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Outcomes that depend on lost responses, with a scripted coordinator in simulated time. */
 class ProducerTransactionsTest {
     private static final long TIMEOUT_MS = 5_000;
+    private static final int BATCH_BYTES = 1 << 10;
+    private static final int BACKLOG = 5_000;
 
     private final SimScheduler scheduler = new SimScheduler(1);
     private final FakeCluster cluster = new FakeCluster(scheduler);
@@ -51,7 +57,7 @@ class ProducerTransactionsTest {
         topic = result(client.metadata().topic("flights", TIMEOUT_MS));
         // The linger time exceeds every timeout here, so a commit that waited for it would fail.
         ProducerSettings settings = new ProducerSettings(
-                1 << 10,
+                BATCH_BYTES,
                 60_000,
                 1 << 20,
                 1 << 20,
@@ -62,7 +68,8 @@ class ProducerTransactionsTest {
                 true,
                 Compression.NONE,
                 0,
-                new Backoff(20, 20));
+                new Backoff(20, 20),
+                8 * BATCH_BYTES);
         core = new ProducerCore(
                 settings,
                 coordinator,
@@ -178,6 +185,75 @@ class ProducerTransactionsTest {
         result(sendOffset(1));
         assertFails(ErrorCode.TRANSACTION_ABORTED, sendOffset(2));
         assertFails(ErrorCode.TRANSACTION_ABORTED, transactions.commit(TIMEOUT_MS));
+    }
+
+    @Test
+    void aTransactionCommitsMergedBatches() {
+        commitABacklog();
+
+        assertTrue(log().stream().anyMatch(ProducerTransactionsTest::isMerged));
+    }
+
+    @Test
+    void aTransactionOutlivesTheSplitOfAMergedBatch() {
+        AtomicInteger refusals = new AtomicInteger();
+        cluster.faults().validateWith(batch -> {
+            refusals.addAndGet(isMerged(batch) ? 1 : 0);
+            return isMerged(batch) ? ErrorCode.BATCH_TOO_LARGE : ErrorCode.NONE;
+        });
+        commitABacklog();
+
+        assertTrue(refusals.get() > 0);
+        assertTrue(log().stream().noneMatch(ProducerTransactionsTest::isMerged));
+    }
+
+    @Test
+    void anInvalidPartOfAMergedBatchFailsTheTransaction() {
+        int invalid = BACKLOG - 1_000;
+        List<Boolean> refusedMerged = new ArrayList<>();
+        cluster.faults().validateWith(batch -> {
+            if (invalid < batch.baseSequence() || invalid > batch.lastSequence()) {
+                return ErrorCode.NONE;
+            }
+            refusedMerged.add(isMerged(batch));
+            return ErrorCode.INVALID_BATCH;
+        });
+        List<CompletableFuture<Long>> sent = sendABacklog();
+
+        assertFails(ErrorCode.TRANSACTION_ABORTED, transactions.commit(TIMEOUT_MS));
+        assertFails(ErrorCode.INVALID_BATCH, sent.get(invalid));
+        assertEquals(List.of(true, false), refusedMerged);
+        result(transactions.abort(TIMEOUT_MS));
+        assertEquals(0, core.accumulator().usedBytes());
+    }
+
+    private void commitABacklog() {
+        List<CompletableFuture<Long>> sent = sendABacklog();
+        result(transactions.commit(TIMEOUT_MS));
+
+        for (int i = 0; i < BACKLOG; i++) {
+            assertEquals(i, sent.get(i).getNow(-1L));
+        }
+        assertEquals(BACKLOG, cluster.partitions().get(0).end());
+        for (RecordBatch batch : log()) {
+            assertTrue(batch.isTransactional(), batch::toString);
+            assertEquals(7, batch.producerId());
+            assertEquals(0, batch.producerEpoch());
+        }
+    }
+
+    private List<CompletableFuture<Long>> sendABacklog() {
+        return Stream.generate(this::send).limit(BACKLOG).toList();
+    }
+
+    private List<RecordBatch> log() {
+        return cluster.partitions().get(0).log().stream()
+                .map(StoredBatch::header)
+                .toList();
+    }
+
+    private static boolean isMerged(RecordBatch batch) {
+        return batch.sizeInBytes() > BATCH_BYTES;
     }
 
     private CompletableFuture<Void> sendOffset(long offset) {

@@ -35,6 +35,11 @@ class GroupSimulationTest {
         run.closeAll();
     }
 
+    @Test
+    void aPartitionMayBeRevokedBeforeItsStartPositionIsKnown() {
+        membersThroughChaosDoAllRecords(109);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void restartingAllNodesInTurnMovesNothing(long seed) {

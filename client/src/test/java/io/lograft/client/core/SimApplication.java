@@ -109,12 +109,25 @@ final class SimApplication implements RebalanceListener {
                 return;
             }
             if (run.scheduler().nowMs() >= pausedUntilMs && !machine.node().isPaused()) {
-                List<ConsumerRecord> polled = consumer.poll(Duration.ZERO);
+                List<ConsumerRecord> polled = pollWithoutWaiting();
                 polled.forEach(this::process);
                 commit(polled);
             }
             poll();
         });
+    }
+
+    /**
+     * Even this poll may wait, for the start position of a revoked partition. Simulated time stands still meanwhile, so no wait
+     * could end. With the thread interrupted, each ends at once, as if its time were over.
+     */
+    private List<ConsumerRecord> pollWithoutWaiting() {
+        Thread.currentThread().interrupt();
+        try {
+            return consumer.poll(Duration.ZERO);
+        } finally {
+            Thread.interrupted();
+        }
     }
 
     private void process(ConsumerRecord record) {

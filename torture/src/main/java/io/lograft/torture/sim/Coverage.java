@@ -18,6 +18,7 @@ import java.util.Map;
  * @param elrElections of replicas that were eligible and not in sync
  * @param deduplicatedRetries batches that were in the log already
  * @param snapshots metadata snapshots taken in by voters
+ * @param mergedBatches committed batches that a Java producer merged; with transactions, only those of committed ones
  */
 record Coverage(
         long events,
@@ -31,11 +32,16 @@ record Coverage(
         long lossyRestarts,
         long elrElections,
         long deduplicatedRetries,
-        long snapshots) {
-    static final Coverage NONE = new Coverage(0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        long snapshots,
+        long mergedBatches) {
+    static final Coverage NONE = new Coverage(0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     static Coverage ofEvents(long events) {
-        return new Coverage(events, Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new Coverage(events, Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
+
+    static Coverage ofMergedBatches(long batches) {
+        return new Coverage(0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, batches);
     }
 
     Coverage plus(Coverage other) {
@@ -54,7 +60,8 @@ record Coverage(
                 lossyRestarts + other.lossyRestarts,
                 elrElections + other.elrElections,
                 deduplicatedRetries + other.deduplicatedRetries,
-                snapshots + other.snapshots);
+                snapshots + other.snapshots,
+                mergedBatches + other.mergedBatches);
     }
 
     int totalFaults() {

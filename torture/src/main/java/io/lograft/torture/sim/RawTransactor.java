@@ -45,7 +45,7 @@ final class RawTransactor {
     /** Kafka's transaction version 1, which is safe only without late requests. */
     private final boolean keepsEpoch;
 
-    private final int[] sequences = new int[TransactionWorkload.PARTITIONS];
+    private final int[] batchesSent = new int[TransactionWorkload.PARTITIONS];
     /** Plain commits of which a copy may arrive at any time. */
     private final Set<Long> strayOffsets = new HashSet<>();
 
@@ -53,6 +53,7 @@ final class RawTransactor {
     private long lastOffset;
     private long committedOffset = -1;
     private int commits;
+    private int recordsPerBatch = 1;
     /** An abandoned attempt to initialize may still arrive. */
     private boolean mayBeFenced;
 
@@ -69,6 +70,11 @@ final class RawTransactor {
         this.keepsEpoch = keepsEpoch;
         this.producer =
                 TransactionalProducer.newBuilder().setTransactionalId(name).build();
+    }
+
+    /** Call before {@link #start}. */
+    void writeBatchesOf(int records) {
+        recordsPerBatch = records;
     }
 
     void start() {
@@ -105,7 +111,7 @@ final class RawTransactor {
 
     private void use(TransactionalProducer next) {
         if (!next.equals(producer)) {
-            Arrays.fill(sequences, 0);
+            Arrays.fill(batchesSent, 0);
         }
         producer = next;
     }
@@ -153,8 +159,8 @@ final class RawTransactor {
         }
 
         private void send(Consumer<ErrorCode> then) {
-            int partition = rng.nextInt(sequences.length);
-            Consumer<Consumer<ErrorCode>> request = batch(partition, sequences[partition]++);
+            int partition = rng.nextInt(batchesSent.length);
+            Consumer<Consumer<ErrorCode>> request = batch(partition, batchesSent[partition]++);
             replays.add(() -> request.accept(code -> {}));
             if (!keepsEpoch) {
                 request.accept(then);
@@ -178,11 +184,14 @@ final class RawTransactor {
                     });
         }
 
-        private Consumer<Consumer<ErrorCode>> batch(int partition, int sequence) {
-            BatchBuilder builder = new BatchBuilder(128, 128);
-            builder.tryAppend(
-                    client.loop().clock().wallMs(), TransactionHistory.key(rng), attempt.nextValue(-1), List.of());
-            ByteBuffer built = builder.build(identity.getProducerId(), (short) identity.getProducerEpoch(), sequence);
+        private Consumer<Consumer<ErrorCode>> batch(int partition, int batchesBefore) {
+            BatchBuilder builder = new BatchBuilder(128, 128 * recordsPerBatch);
+            for (int i = 0; i < recordsPerBatch; i++) {
+                builder.tryAppend(
+                        client.loop().clock().wallMs(), TransactionHistory.key(rng), attempt.nextValue(-1), List.of());
+            }
+            ByteBuffer built = builder.build(
+                    identity.getProducerId(), (short) identity.getProducerEpoch(), batchesBefore * recordsPerBatch);
             RecordBatch.of(built).setTransactional();
             ByteString bytes = ByteString.copyFrom(built);
             return then -> calls.produce(
@@ -241,8 +250,8 @@ final class RawTransactor {
         }
 
         private void restartBesideZombie() {
-            int partition = rng.nextInt(sequences.length);
-            var write = batch(partition, sequences[partition]);
+            int partition = rng.nextInt(batchesSent.length);
+            var write = batch(partition, batchesSent[partition]);
             init(() -> {
                 write.accept(code ->
                         calls.call(Rpc.END_TRANSACTION, ending(true).build(), response -> {

@@ -106,11 +106,12 @@ final class RecordWorkload implements Simulation.Script {
     @Override
     public Coverage coverage() {
         return cluster.coverage(
-                invariants.committedBatches(),
-                invariants.acknowledgedBatches(),
-                clients.acknowledgedRecords(),
-                clients.readRecords(),
-                invariants.leaderChanges(),
-                invariants.elrElections());
+                        invariants.committedBatches(),
+                        invariants.acknowledgedBatches(),
+                        clients.acknowledgedRecords(),
+                        clients.readRecords(),
+                        invariants.leaderChanges(),
+                        invariants.elrElections())
+                .plus(Coverage.ofMergedBatches(clients.mergedBatches()));
     }
 }

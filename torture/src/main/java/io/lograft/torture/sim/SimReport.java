@@ -83,13 +83,14 @@ final class SimReport {
                 total.readRecords());
         out.printf(
                 "leader changes %d, truncations %d, lossy restarts %d, ELR elections %d, deduplicated retries %d,"
-                        + " metadata snapshots %d%n",
+                        + " metadata snapshots %d, merged batches %d%n",
                 total.leaderChanges(),
                 total.truncations(),
                 total.lossyRestarts(),
                 total.elrElections(),
                 total.deduplicatedRetries(),
-                total.snapshots());
+                total.snapshots(),
+                total.mergedBatches());
         out.println("faults by kind: " + total.faults());
         if (!violations.isEmpty()) {
             out.printf("a violation is found after a median of %d seeds%n", medianSeedsToViolation());
@@ -154,6 +155,7 @@ final class SimReport {
         json.writeNumberField("elrElections", total.elrElections());
         json.writeNumberField("deduplicatedRetries", total.deduplicatedRetries());
         json.writeNumberField("metadataSnapshots", total.snapshots());
+        json.writeNumberField("mergedBatches", total.mergedBatches());
         json.writeObjectFieldStart("faultsByKind");
         for (Map.Entry<Fault.Kind, Integer> kind : total.faults().entrySet()) {
             json.writeNumberField(kind.getKey().name(), kind.getValue());

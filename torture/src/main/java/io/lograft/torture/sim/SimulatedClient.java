@@ -73,8 +73,9 @@ final class SimulatedClient {
     /** Idempotent, waits for all in-sync replicas, and has a delivery timeout only if the profile says so. */
     ProducerCore producer() {
         long deliveryTimeoutMs = Profile.of(scheduler.seed()).deliveryTimeoutMs();
+        boolean merges = Merging.isOn(scheduler.seed());
         ProducerSettings settings = new ProducerSettings(
-                2_000,
+                merges ? Merging.BATCH_BYTES : 2_000,
                 4,
                 1 << 20,
                 1 << 20,
@@ -85,7 +86,8 @@ final class SimulatedClient {
                 true,
                 Compression.NONE,
                 0,
-                BACKOFF);
+                BACKOFF,
+                merges ? Merging.MERGED_BYTES : 0);
         ProducerCore core = new ProducerCore(
                 settings,
                 net,

@@ -315,7 +315,8 @@ final class SimulatedCluster {
                 losses + nodes.stream().mapToLong(node -> node.disk().lossy()).sum(),
                 elrElections,
                 nodes.stream().mapToLong(node -> node.disk().duplicates()).sum(),
-                quorum.snapshots());
+                quorum.snapshots(),
+                0);
     }
 
     /** Where everybody stands, into the text of a failure. */

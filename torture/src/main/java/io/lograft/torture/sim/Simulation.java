@@ -42,15 +42,16 @@ record Simulation(
             "Use clients of Kafka's protocol; with --transactions, of transaction version 1.",
             RecordWorkload::plan,
             (scheduler, faults) -> new RecordWorkload(scheduler, faults, true));
+    static final Simulation TRANSACTIONS = new Simulation(
+            List.of("--transactions"),
+            "transaction-",
+            "Run the transactional workload and check its invariants.",
+            TransactionWorkload::plan,
+            (scheduler, faults) -> new TransactionWorkload(scheduler, faults, false));
     static final List<Simulation> ALL = List.of(
             PLAIN,
             KAFKA,
-            new Simulation(
-                    List.of("--transactions"),
-                    "transaction-",
-                    "Run the transactional workload and check its invariants.",
-                    TransactionWorkload::plan,
-                    (scheduler, faults) -> new TransactionWorkload(scheduler, faults, false)),
+            TRANSACTIONS,
             new Simulation(
                     List.of("--kafka", "--transactions"),
                     "kafka-transaction-",

@@ -29,6 +29,7 @@ final class TransactionHistory {
         private final List<Stored> stored = new ArrayList<>();
         private final Set<TopicIdPartition> endedIn = new HashSet<>();
         private int sent;
+        private int mergedBatches;
         private boolean commitRequested;
         private Optional<Boolean> committed = Optional.empty();
 
@@ -119,6 +120,14 @@ final class TransactionHistory {
         return batches;
     }
 
+    /** The merged batches of committed transactions, provided that only {@link Copier}s have copied. */
+    long mergedBatches() {
+        return attempts.stream()
+                .filter(Attempt::isCommitted)
+                .mapToLong(attempt -> attempt.mergedBatches)
+                .sum();
+    }
+
     long acknowledgedRecords() {
         return acknowledgedRecords;
     }
@@ -165,6 +174,10 @@ final class TransactionHistory {
             cursor.reset(batch);
             while (cursor.next()) {
                 onRecord(id, batch.producerId());
+            }
+            if (Merging.isMerged(cluster.scheduler().seed(), batch)) {
+                Stored last = log.records.lastEntry().getValue();
+                last.attempt().mergedBatches += last.input() >= 0 ? 1 : 0;
             }
         }
     }

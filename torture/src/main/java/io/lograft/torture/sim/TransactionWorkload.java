@@ -19,6 +19,9 @@ final class TransactionWorkload implements Simulation.Script {
     static final int PARTITIONS = 2;
     private static final long FAULTY_MS = 15_000;
 
+    /** A {@link Copier} that reads this many records at once has enough of a backlog to merge batches. */
+    private static final int BACKLOG_RECORDS = 30;
+
     private final SimScheduler scheduler;
     private final SimulatedCluster cluster;
     private final TransactionHistory history;
@@ -60,7 +63,13 @@ final class TransactionWorkload implements Simulation.Script {
     @Override
     public Coverage coverage() {
         return cluster.coverage(
-                history.batches(), 0, history.acknowledgedRecords(), history.readRecords(), cluster.leaderEpochs(), 0);
+                        history.batches(),
+                        0,
+                        history.acknowledgedRecords(),
+                        history.readRecords(),
+                        cluster.leaderEpochs(),
+                        0)
+                .plus(Coverage.ofMergedBatches(kafka ? 0 : history.mergedBatches()));
     }
 
     @Override
@@ -82,6 +91,9 @@ final class TransactionWorkload implements Simulation.Script {
         List<RawTransactor> writers = IntStream.range(0, PARTITIONS)
                 .mapToObj(index -> new RawTransactor(cluster, history, new TopicIdPartition(topic, index), index == 1))
                 .toList();
+        if (copies() && Merging.isOn(scheduler.seed())) {
+            writers.forEach(writer -> writer.writeBatchesOf(BACKLOG_RECORDS));
+        }
         writers.forEach(RawTransactor::start);
         CommittedReader reader = new CommittedReader(admin, history, topic);
         admin.loop().execute(() -> read(reader, 0));

@@ -7,6 +7,8 @@ import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicRequest;
@@ -47,6 +49,7 @@ final class Workload {
     private final KafkaLoad kafka;
 
     private boolean created;
+    private long mergedBatches;
 
     Workload(SimulatedCluster cluster, Invariants invariants, KafkaLoad kafka) {
         this.kafka = kafka;
@@ -61,6 +64,7 @@ final class Workload {
         this.invariants = invariants;
         this.deleter = new RecordDeleter(admin, invariants);
         this.brokers = cluster.nodes().size();
+        invariants.checkCommits(this::countIfMerged);
         for (int i = 0; i < (kafka == null ? WRITERS : 1); i++) {
             writers.add(new Writer(new SimulatedClient(cluster, "writer" + i), i, TOPIC, invariants));
         }
@@ -221,6 +225,18 @@ final class Workload {
 
     long acknowledgedRecords() {
         return LongStream.of(acknowledgedByWriter()).sum();
+    }
+
+    long mergedBatches() {
+        return mergedBatches;
+    }
+
+    /** Writers with higher numbers build their batches themselves. */
+    private void countIfMerged(RecordBatch batch) {
+        if (batch.hasProducerId() && Merging.isMerged(scheduler.seed(), batch)) {
+            RecordCursor records = new RecordCursor().reset(batch);
+            mergedBatches += records.next() && SentRecord.of(records).writer() <= WRITERS ? 1 : 0;
+        }
     }
 
     long readRecords() {

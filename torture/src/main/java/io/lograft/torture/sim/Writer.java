@@ -13,6 +13,8 @@ final class Writer {
     private static final long TOPIC_MS = 60_000;
     private static final long QUIET_MS = 1_000;
     private static final int QUIET_EVERY = 5;
+    private static final int LONG_BURSTS_PER_MILLE = 40;
+    private static final int LONG_BURST_RECORDS_MAX = 100;
 
     private final SimulatedClient client;
     private final int number;
@@ -72,11 +74,17 @@ final class Writer {
         if (topic != null && nowMs >= silentUntilMs && !isQuiet(nowMs)) {
             int partition = rng.nextInt(topic.partitions().size());
             boolean room = true;
-            for (int i = rng.nextInt(5); i >= 0 && room; i--) {
+            for (int i = burstRecords(); i > 0 && room; i--) {
                 room = send(topic, partition);
             }
         }
         client.loop().schedule(rng.between(2, 120), this::burst);
+    }
+
+    /** Only a long burst leaves batches waiting once enough has been acknowledged for them to be merged. */
+    private int burstRecords() {
+        boolean isLong = Merging.isOn(client.scheduler().seed()) && rng.chance(LONG_BURSTS_PER_MILLE);
+        return 1 + rng.nextInt(isLong ? LONG_BURST_RECORDS_MAX : 5);
     }
 
     /** Now and then nobody writes, so that replicas agree for once. */

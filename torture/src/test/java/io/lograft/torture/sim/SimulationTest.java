@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
     private static final long FIRST_SEED = Long.getLong("lograft.sim.first", 2);
     private static final int SEEDS = Integer.getInteger("lograft.sim.whole.seeds", 7);
+    private static final long MERGING_SEED = 9;
 
     @Test
     void whateverHappensTheInvariantsHold() {
@@ -24,6 +25,23 @@ class SimulationTest {
         System.out.printf("%d seeds: %s%n", SEEDS, total);
         assertTrue(total.counts(), total::toString);
         assertTrue(total.leaderChanges() > 10 && total.deduplicatedRetries() > 0, total::toString);
+    }
+
+    @Test
+    void theMergedBatchesOfWritersKeepTheInvariants() {
+        assertMergesAndHolds(Simulation.PLAIN);
+    }
+
+    @Test
+    void theMergedBatchesOfTransactionsKeepTheInvariants() {
+        assertMergesAndHolds(Simulation.TRANSACTIONS);
+    }
+
+    private static void assertMergesAndHolds(Simulation simulation) {
+        Simulation.Outcome outcome = simulation.run(MERGING_SEED, simulation.plan(MERGING_SEED), null);
+
+        assertNull(outcome.violation(), () -> outcome.violation().text());
+        assertTrue(outcome.coverage().mergedBatches() > 0, outcome.coverage()::toString);
     }
 
     @Test

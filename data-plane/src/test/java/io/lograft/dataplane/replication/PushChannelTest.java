@@ -92,7 +92,7 @@ final class PushChannelTest {
     void anOperatorsThrottleAlsoCountsNewRecords() {
         throttle.limit(new CatchUpLimits(CatchUpLimits.Limit.ofAll(128_000 * RECORD_BYTES), Map.of()));
 
-        assertEquals(128 * 1_024 / (128.0 - 50), catchUpMs(50), 150);
+        assertEquals(128 * 1_024 / (128.0 - 50), (double) catchUpMs(50), 150);
     }
 
     /** How long a follower takes that lacks 128 MiB, while records arrive in bursts; at most ten seconds. */

@@ -101,7 +101,7 @@ final class SimBroker {
         List<SimBroker> brokers = new ArrayList<>();
         for (int id = 1; id <= count; id++) {
             DataPlaneOptions options = new DataPlaneOptions(
-                    id, 1_500, 400, TinyController.SESSION_MS, 16 << 10, 4 << 10, 64 << 10, 1 << 20, 2);
+                    id, 1_500, 400, 100, TinyController.SESSION_MS, 16 << 10, 4 << 10, 64 << 10, 1 << 20, 2);
             brokers.add(new SimBroker(scheduler, network, id, loopCount, options, plans));
         }
         return brokers;

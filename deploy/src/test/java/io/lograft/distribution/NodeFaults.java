@@ -214,11 +214,11 @@ final class NodeFaults {
                         "NodeDown",
                         "disturb_data fdatasync,fsync error=EIO orders; keep_producing orders 10",
                         "stop; lg up; stop; lg up"),
-                Fault.ofAlert(
-                        "syncs are slow",
-                        "FlushSlow ProduceSlow",
-                        "disturb_data fdatasync,fsync delay_enter=1500ms orders; keep_producing orders 1",
-                        ":"),
+                Fault.ofAlert("syncs are slow", "FlushSlow ProduceSlow", """
+                        placed sluggish 3,1,2
+                        disturb_data fdatasync,fsync delay_enter=1500ms sluggish
+                        keep_producing sluggish 1
+                        """, "lg topic delete sluggish"),
                 new Fault(
                         "a disk hangs",
                         "degraded",

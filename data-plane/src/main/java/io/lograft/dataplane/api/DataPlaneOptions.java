@@ -8,6 +8,7 @@ package io.lograft.dataplane.api;
  *     replica.lag.time.max})
  * @param silentFollowerMs a follower from which nothing is heard for this long while data waits leaves the ISR; also when
  *     either end takes a link for dead
+ * @param slowFollowerMs a follower that trails enough other replicas by this long leaves the ISR; 0 if none does
  * @param controllerSessionTimeoutMs after two of these without the controller a leader refuses to append
  * @param pushWindowBytes bytes that may be on their way to a follower and not yet acknowledged, for all loops together
  * @param pushMessageBytes a message of pushes is closed at this size
@@ -19,6 +20,7 @@ public record DataPlaneOptions(
         int brokerId,
         long replicaLagTimeMaxMs,
         long silentFollowerMs,
+        long slowFollowerMs,
         long controllerSessionTimeoutMs,
         int pushWindowBytes,
         int pushMessageBytes,
@@ -30,15 +32,16 @@ public record DataPlaneOptions(
 
     /** The defaults for a node. */
     public static DataPlaneOptions of(int brokerId) {
-        return new DataPlaneOptions(brokerId, 10_000, 2_000, 1_000, 8 << 20, 1 << 20, 32 << 20, 64 << 20, 2);
+        return new DataPlaneOptions(brokerId, 10_000, 2_000, 100, 1_000, 8 << 20, 1 << 20, 32 << 20, 64 << 20, 2);
     }
 
-    /** With {@code replica.lag.time.max} as given. */
-    public DataPlaneOptions withReplicaLagTimeMaxMs(long ms) {
+    /** With {@code replica.lag.time.max.ms} and {@code replica.slow.time.ms} as given. */
+    public DataPlaneOptions withFollowerLimits(long lagMs, long slowMs) {
         return new DataPlaneOptions(
                 brokerId,
-                ms,
+                lagMs,
                 silentFollowerMs,
+                slowMs,
                 controllerSessionTimeoutMs,
                 pushWindowBytes,
                 pushMessageBytes,
@@ -54,6 +57,7 @@ public record DataPlaneOptions(
                 brokerId,
                 replicaLagTimeMaxMs,
                 silentFollowerMs,
+                slowFollowerMs,
                 controllerSessionTimeoutMs,
                 (int) Math.max(pushWindowBytes, grown),
                 pushMessageBytes,
@@ -68,6 +72,7 @@ public record DataPlaneOptions(
                 brokerId,
                 replicaLagTimeMaxMs,
                 silentFollowerMs,
+                slowFollowerMs,
                 ms,
                 pushWindowBytes,
                 pushMessageBytes,

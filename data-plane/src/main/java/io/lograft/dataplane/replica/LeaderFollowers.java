@@ -31,6 +31,7 @@ final class LeaderFollowers {
     private final Runnable onChange;
     private final IsrTracker isr;
     private final Map<Integer, ReplicaProgress> others = new LinkedHashMap<>();
+    private final SlowFollowers slow;
     private PartitionState state;
 
     /** Where replicas begin to copy; null until one had to start again. */
@@ -74,6 +75,10 @@ final class LeaderFollowers {
         this.onChange = onChange;
         this.deletedBelow = log.logStartOffset();
         this.isr = new IsrTracker(context.brokerId(), state.isr(), state.partitionEpoch(), state.recovering());
+        this.slow = new SlowFollowers(context, others.values(), isr, () -> {
+            evaluate();
+            onChange.run();
+        });
         keepReplicas(state.replicas());
     }
 
@@ -123,12 +128,14 @@ final class LeaderFollowers {
     }
 
     boolean advanceHighWatermark() {
+        long now = context.nowMs();
+        slow.onPositions(log.positionOffset(), state.minInsyncReplicas(), now);
         return highWatermark.advance(
                 log.positionOffset(),
                 others.values(),
                 isr,
                 state.minInsyncReplicas(),
-                context.nowMs(),
+                now,
                 context.options().replicaLagTimeMaxMs());
     }
 
@@ -187,6 +194,7 @@ final class LeaderFollowers {
             return;
         }
         boolean lacksCommitted = isr.isInMaximal(offer.brokerId()) && offer.endOffset() < highWatermark.offset();
+        replica.speed().onOffer(offer.brokerEpoch() != replica.brokerEpoch(), context.nowMs());
         replica.onOffer(offer.brokerEpoch(), offer.directoryId(), offer.generation(), offer.endOffset());
         replica.heardThrough(answers.liveness());
         replica.setSpace(offer.space());
@@ -225,6 +233,7 @@ final class LeaderFollowers {
 
     void close() {
         closed = true;
+        slow.close();
         if (lagTimer != null) {
             lagTimer.cancel();
         }
@@ -328,6 +337,7 @@ final class LeaderFollowers {
                 wanted.add(other.brokerId());
             }
         }
+        slow.removeFrom(wanted, state.minInsyncReplicas(), now);
         return wanted;
     }
 
@@ -438,7 +448,13 @@ final class LeaderFollowers {
             return;
         }
         if (isr.onReply(token, error, partitionEpoch, context.nowMs())) {
-            LOG.info("{}: ISR {} -> {} at partition epoch {}", log.id(), before, isr.committed(), partitionEpoch);
+            LOG.info(
+                    "{}: ISR {} -> {} at partition epoch {}{}",
+                    log.id(),
+                    before,
+                    isr.committed(),
+                    partitionEpoch,
+                    slow.describe(context.nowMs()));
             countChange(before, isr.committed());
             updateGauges();
         } else if (error != ErrorCode.NONE) {
@@ -479,7 +495,10 @@ final class LeaderFollowers {
         others.keySet().retainAll(replicas);
         for (int replica : replicas) {
             if (replica != context.brokerId()) {
-                others.computeIfAbsent(replica, added -> new ReplicaProgress(added, log.endOffset(), context.nowMs()));
+                others.computeIfAbsent(
+                        replica,
+                        added -> new ReplicaProgress(
+                                added, log.endOffset(), context.options().slowFollowerMs(), context.nowMs()));
             }
         }
     }

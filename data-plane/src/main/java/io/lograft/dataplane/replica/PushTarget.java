@@ -8,6 +8,9 @@ public interface PushTarget {
     /** The high watermark or the log start has moved. */
     void boundsMoved();
 
+    /** Whether the follower has a large backlog on this link, and has confirmed some of it since this monotonic time. */
+    boolean isBusySince(long sinceMs);
+
     /** Ends the attempt: nothing more is pushed, later acknowledgements of it are dropped. Harmless when repeated. */
     void detach();
 }

@@ -11,6 +11,7 @@ final class ReplicaProgress {
     static final long UNKNOWN = -1;
 
     private final int brokerId;
+    private final FollowerSpeed speed;
     private long brokerEpoch = UNKNOWN;
     private UUID directoryId;
     private long generation = UNKNOWN;
@@ -34,8 +35,9 @@ final class ReplicaProgress {
     private long markMs;
     private long joinableSinceMs = UNKNOWN;
 
-    ReplicaProgress(int brokerId, long logEndOffset, long nowMs) {
+    ReplicaProgress(int brokerId, long logEndOffset, long slowMs, long nowMs) {
         this.brokerId = brokerId;
+        this.speed = new FollowerSpeed(slowMs);
         this.leadingSinceMs = nowMs;
         this.caughtUpMs = nowMs;
         this.behindSinceMs = nowMs;
@@ -50,6 +52,10 @@ final class ReplicaProgress {
     /** Broker epoch that the replica's newest offer named; {@link #UNKNOWN} before the first. */
     long brokerEpoch() {
         return brokerEpoch;
+    }
+
+    FollowerSpeed speed() {
+        return speed;
     }
 
     UUID directoryId() {

@@ -48,6 +48,7 @@ final class Outbox {
     private int messageEntries;
     private long messageBytes;
     private long unacknowledgedBytes;
+    private long busyAtMs = Long.MIN_VALUE;
     private boolean drainScheduled;
     private Timer boundsTimer;
     private boolean boundsDue;
@@ -232,6 +233,17 @@ final class Outbox {
         unacknowledgedBytes += bytes;
         intake.context().counters().pushedBytes.add(bytes);
         scheduleDrain();
+    }
+
+    /** The follower has confirmed batches, which are about to be released. */
+    void onProgress() {
+        if (unacknowledgedBytes >= options.pushMessageBytes()) {
+            busyAtMs = loop.clock().monotonicMs();
+        }
+    }
+
+    boolean isBusySince(long sinceMs) {
+        return busyAtMs >= sinceMs;
     }
 
     /** Bytes on their way were acknowledged, or their attempt is over. */

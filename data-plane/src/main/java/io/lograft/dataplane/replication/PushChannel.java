@@ -163,6 +163,11 @@ final class PushChannel implements OfferAnswers, PushTarget {
     }
 
     @Override
+    public boolean isBusySince(long sinceMs) {
+        return outbox.isBusySince(sinceMs);
+    }
+
+    @Override
     public void detach() {
         if (step == Step.ATTACHED) {
             finish(answer().setRefused(OfferRefused.newBuilder()
@@ -189,6 +194,9 @@ final class PushChannel implements OfferAnswers, PushTarget {
         if (blocked && unacknowledgedBytes < outbox.channelWindowBytes()) {
             blocked = false;
             dataAppended();
+        }
+        if (released > 0) {
+            outbox.onProgress();
         }
         outbox.release(released);
         // Releasing starts waiting reads, and this channel's own can end it.

@@ -14,8 +14,8 @@ class HighWatermarkTest {
     private static final long HOLD = 500;
 
     private final HighWatermark highWatermark = new HighWatermark(10);
-    private final ReplicaProgress two = new ReplicaProgress(2, 100, NOW);
-    private final ReplicaProgress three = new ReplicaProgress(3, 100, NOW);
+    private final ReplicaProgress two = new ReplicaProgress(2, 100, 100, NOW);
+    private final ReplicaProgress three = new ReplicaProgress(3, 100, 100, NOW);
 
     @Test
     void isTheSmallestPositionOfTheInSyncReplicas() {

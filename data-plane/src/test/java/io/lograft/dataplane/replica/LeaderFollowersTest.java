@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 
 class LeaderFollowersTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new TopicId(1, 2), 0);
-    private static final LogConfig CONFIG = new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, false, true);
-    private static final UUID DIRECTORY = new UUID(5, 6);
+    static final LogConfig CONFIG = new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, false, true);
+    static final UUID DIRECTORY = new UUID(5, 6);
     private static final int LEADER = 1;
     private static final int SILENT = 2;
     private static final int JOINING = 3;
@@ -219,14 +219,14 @@ class LeaderFollowersTest {
                 () -> {});
     }
 
-    private static BrokerPeer peer(int id) {
+    static BrokerPeer peer(int id) {
         Address address = new Address("broker-" + id, 1);
         return new BrokerPeer(id, 7, address, address, Set.of(DIRECTORY), true);
     }
 
     /** A controller that the test answers for. */
-    private static final class Proposals implements ControllerCalls {
-        private final List<List<Integer>> proposed = new ArrayList<>();
+    static final class Proposals implements ControllerCalls {
+        final List<List<Integer>> proposed = new ArrayList<>();
         private ProposalCallback open;
 
         @Override
@@ -250,11 +250,12 @@ class LeaderFollowersTest {
         }
     }
 
-    private static final class Answers implements OfferAnswers {
+    static final class Answers implements OfferAnswers {
         private final LinkLiveness liveness;
-        private PushSource source;
+        PushSource source;
+        boolean busy;
 
-        private Answers(LinkLiveness liveness) {
+        Answers(LinkLiveness liveness) {
             this.liveness = liveness;
         }
 
@@ -287,6 +288,11 @@ class LeaderFollowersTest {
 
                 @Override
                 public void boundsMoved() {}
+
+                @Override
+                public boolean isBusySince(long sinceMs) {
+                    return busy;
+                }
 
                 @Override
                 public void detach() {}

@@ -12,7 +12,7 @@ class ReplicaProgressTest {
     private static final long SILENT = 2_000;
     private static final long LAG = 10_000;
 
-    private final ReplicaProgress replica = new ReplicaProgress(2, 0, 0);
+    private final ReplicaProgress replica = new ReplicaProgress(2, 0, 100, 0);
 
     @Test
     void aNewIncarnationOrAnotherDirectoryStartsFromNothing() {

@@ -27,7 +27,9 @@ public record BrokerSettings(NodeOptions options, DataPlaneOptions replicas, int
                 DataPlaneOptions.of(options.nodeId().value())
                         .withPushWindowFor(
                                 options.dataLoops(), options.machine().sizingBytes())
-                        .withReplicaLagTimeMaxMs(options.get(ReplicationOptions.REPLICA_LAG_TIME_MAX))
+                        .withFollowerLimits(
+                                options.get(ReplicationOptions.REPLICA_LAG_TIME_MAX),
+                                options.get(ReplicationOptions.REPLICA_SLOW_TIME))
                         .withControllerSessionTimeoutMs(sessions(options).sessionTimeoutMs()),
                 Journal.DEFAULT_FILE_BYTES);
     }

@@ -31,6 +31,12 @@ public final class ReplicationOptions {
             OptionTypes.millis(500, 600_000),
             "10000",
             "A follower that has not caught up with its leader for this long is removed from the ISR.");
+    public static final Option<Long> REPLICA_SLOW_TIME = fixed(
+            "replica.slow.time.ms",
+            OptionTypes.millis(0, 600_000),
+            "100",
+            "A follower that confirms records this much later than the other replicas is removed from the ISR, if min.insync.replicas and at least two "
+                    + "replicas remain. Raise it above the round-trip time of a distant broker that must stay in the ISR; 0 turns the rule off.");
     public static final Option<Long> TAIL_CACHE = Option.pool(
             "tail.cache.bytes",
             4 << 20,
@@ -69,6 +75,7 @@ public final class ReplicationOptions {
                     HEARTBEAT_INTERVAL,
                     ELECTION_TIMEOUT,
                     REPLICA_LAG_TIME_MAX,
+                    REPLICA_SLOW_TIME,
                     TAIL_CACHE,
                     DISK_RESERVE,
                     DIRECT_WRITES,

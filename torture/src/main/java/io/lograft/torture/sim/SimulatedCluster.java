@@ -207,7 +207,16 @@ final class SimulatedCluster {
     /** Small windows and short times, so that limits are met often. */
     DataPlaneOptions dataPlaneOptions(int id) {
         return new DataPlaneOptions(
-                id, 3_000, 800, SessionSettings.DEFAULTS.sessionTimeoutMs(), 32 << 10, 8 << 10, 128 << 10, 1 << 20, 2);
+                id,
+                3_000,
+                800,
+                100,
+                SessionSettings.DEFAULTS.sessionTimeoutMs(),
+                32 << 10,
+                8 << 10,
+                128 << 10,
+                1 << 20,
+                2);
     }
 
     void start() {

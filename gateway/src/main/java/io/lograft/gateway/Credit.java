@@ -32,8 +32,13 @@ final class Credit {
         return (!recordsCounted || records > 0) && (!bytesCounted || bytes > 0);
     }
 
-    void spend(int recordBytes) {
-        records--;
-        bytes -= recordBytes;
+    /** Whether all of these records may be delivered. */
+    boolean covers(int count, int payloadBytes) {
+        return (!recordsCounted || records >= count) && (!bytesCounted || bytes > payloadBytes);
+    }
+
+    void spend(int count, int payloadBytes) {
+        records -= count;
+        bytes -= payloadBytes;
     }
 }

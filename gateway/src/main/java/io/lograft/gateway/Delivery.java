@@ -1,5 +1,6 @@
 package io.lograft.gateway;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
@@ -18,9 +19,10 @@ import java.util.Map;
 /**
  * From fetched batches to the records that a subscriber gets. Nothing is fetched before it can be delivered for the
  * first time. What has come and cannot be delivered counts against the node's budget; when that is used up, it is
- * dropped, and read again when it can be delivered. Owned by its connection's loop.
+ * dropped, and read again when it can be delivered. A partition that has caught up comes from {@link SharedTails} if
+ * others read it too. Owned by its connection's loop.
  */
-final class Delivery {
+final class Delivery implements SharedTails.Subscriber {
     /** The conversation. */
     interface Owner extends WaitListener {
         /** Whether the caller takes messages. */
@@ -31,7 +33,7 @@ final class Delivery {
         /** Empty if the subscriber names none. */
         String rack();
 
-        void onRecords(Records records);
+        void onRecords(RecordsMessage records);
 
         /** @param why null if it reached its stop position */
         void onEnded(TopicPartition partition, long nextOffset, LograftException why);
@@ -43,18 +45,34 @@ final class Delivery {
     /** Of a message, with what each record takes beside its bytes: records without any must not make it endless. */
     private static final int MESSAGE_BYTES = 256 << 10;
 
+    /** A subscriber that has more of the shared tails undelivered leaves them. */
+    private static final long BEHIND_BYTES_MAX = 2 << 20;
+
+    /** What a shared piece takes for each of its subscribers. */
+    private static final long SHARE_BYTES = 128;
+
+    /** @param shared null if the subscriber's own consumer fetched it */
+    private record Piece(Fetched fetched, SharedPiece shared) {
+        long bytes() {
+            return fetched.batches() == null ? 0 : fetched.batches().remaining();
+        }
+    }
+
     private final Gateway gateway;
     private final LoopGateway here;
     private final Credit credit;
     private final Owner owner;
     private final SendPermit permit;
     private final Map<TopicPartition, PartitionReading> open = new LinkedHashMap<>();
-    private final ArrayDeque<Fetched> pieces = new ArrayDeque<>();
+    private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
     private ConsumerCore consumer;
+    /** Null until a partition could join one. */
+    private SharedTails tails;
     /** Where reading goes on in the first piece; -1 at its beginning. */
     private int resumeAt = -1;
 
     private long heldBytes;
+    private long behindBytes;
     private long chargedBytes;
     private long seeks;
     private boolean suspended;
@@ -77,15 +95,17 @@ final class Delivery {
 
     /** Delivers one more partition, or goes on elsewhere in it. */
     void begin(PartitionReading reading) {
+        leaveTail(reading.partition());
         open.put(reading.partition(), reading);
         if (consumer != null) {
             consumer.assign(open.keySet());
-            seek(reading);
+            resume(reading);
         }
     }
 
     /** Delivers nothing more of a partition. */
     void drop(TopicPartition partition) {
+        leaveTail(partition);
         if (open.remove(partition) != null && consumer != null) {
             consumer.assign(open.keySet());
         }
@@ -96,6 +116,9 @@ final class Delivery {
         permit.release();
         drop();
         charge();
+        if (tails != null) {
+            tails.release(this);
+        }
         if (consumer != null) {
             consumer.close();
         }
@@ -105,6 +128,7 @@ final class Delivery {
     void pump() {
         endThoseAtTheirStop();
         if (!closed && canDeliver() && !open.isEmpty()) {
+            take();
             fetch();
             take();
             while (!closed && canDeliver() && !pieces.isEmpty() && permit.acquire(messageBytes(pieces.peek()))) {
@@ -124,8 +148,8 @@ final class Delivery {
     }
 
     /** An estimate: a compressed record can be larger. The transport charges the real size. */
-    private static long messageBytes(Fetched piece) {
-        return Math.max(MESSAGE_BYTES, bytes(piece));
+    private static long messageBytes(Piece piece) {
+        return Math.max(MESSAGE_BYTES, piece.bytes());
     }
 
     private void endThoseAtTheirStop() {
@@ -145,11 +169,62 @@ final class Delivery {
             open.values().forEach(this::seek);
         } else if (suspended) {
             suspended = false;
-            open.values().forEach(reading -> {
-                seek(reading);
-                consumer.resume(reading.partition());
-            });
+            open.values().forEach(this::resume);
         }
+    }
+
+    private void resume(PartitionReading reading) {
+        if (!reading.isDeleted()) {
+            seek(reading);
+            consumer.resume(reading.partition());
+        }
+    }
+
+    /** Leaves the fetching to the partition's shared tail, if it can. The paused consumer still notices a deletion or a denial. */
+    private boolean joinTail(PartitionReading reading, boolean caughtUp) {
+        if (closed || suspended || reading.hasStop() || reading.isDeleted()) {
+            return false;
+        }
+        if (tails == null) {
+            tails = here.retainTails(
+                    new SharedTails.Key(reading.partition().topic(), owner.isReadCommitted(), owner.rack()),
+                    gateway.fetched());
+        }
+        if (!tails.join(this, reading, caughtUp)) {
+            return false;
+        }
+        consumer.pause(reading.partition());
+        seek(reading); // What the consumer has fetched beyond the position is stale now.
+        return true;
+    }
+
+    private void leaveTail(TopicPartition partition) {
+        if (tails != null) {
+            tails.leave(this, partition);
+        }
+    }
+
+    @Override
+    public boolean reads(TopicPartition partition) {
+        return open.containsKey(partition);
+    }
+
+    @Override
+    public void onPiece(TopicPartition partition, SharedPiece piece) {
+        hold(new Piece(piece.forHolder(open.get(partition).generation()), piece));
+        onNews();
+    }
+
+    @Override
+    public void onTailFailed(TopicPartition partition) {
+        take();
+        resume(open.get(partition));
+        onNews();
+    }
+
+    @Override
+    public void onWaiting(TopicPartition partition, long waitedMs, String why) {
+        owner.onWaiting(partition, waitedMs, why);
     }
 
     private void seek(PartitionReading reading) {
@@ -180,10 +255,27 @@ final class Delivery {
             if (isStale(piece) || (piece.batches() == null && piece.failure() == null)) {
                 piece.release().run();
             } else {
-                pieces.add(piece);
-                heldBytes += bytes(piece);
+                hold(new Piece(piece, null));
             }
         }
+    }
+
+    private void hold(Piece piece) {
+        pieces.add(piece);
+        count(piece, 1);
+        if (isDeletion(piece)) {
+            open.get(piece.fetched().partition()).markDeleted();
+        }
+    }
+
+    private void count(Piece piece, int sign) {
+        heldBytes += sign * (piece.shared() == null ? piece.bytes() : SHARE_BYTES);
+        behindBytes += piece.shared() == null ? 0 : sign * piece.bytes();
+    }
+
+    private static boolean isDeletion(Piece piece) {
+        LograftException failure = piece.fetched().failure();
+        return failure != null && failure.code() == ErrorCode.UNKNOWN_TOPIC;
     }
 
     private boolean isStale(Fetched piece) {
@@ -191,30 +283,47 @@ final class Delivery {
         return reading == null || piece.generation() != reading.generation();
     }
 
-    private static long bytes(Fetched piece) {
-        return piece.batches() == null ? 0 : piece.batches().remaining();
-    }
-
-    private void deliver(Fetched piece) {
-        PartitionReading reading = open.get(piece.partition());
-        if (isStale(piece)) {
-            done(piece);
-        } else if (piece.failure() != null) {
-            done(piece);
-            end(reading, piece.failure());
-        } else {
+    private void deliver(Piece piece) {
+        Fetched fetched = piece.fetched();
+        PartitionReading reading = open.get(fetched.partition());
+        if (isStale(fetched)) {
+            done();
+        } else if (fetched.failure() != null) {
+            done();
+            end(reading, fetched.failure());
+        } else if (piece.shared() == null && joinTail(reading, false)) {
+            done();
+        } else if (!deliverEncoded(piece, reading)) {
             try {
                 deliver(piece, reading);
             } catch (LograftException damaged) {
-                done(piece);
+                done();
                 end(reading, damaged);
             }
         }
     }
 
-    private void deliver(Fetched piece, PartitionReading reading) {
+    /** Sends the message that another subscriber made from this position, if there is one and the credit covers it. */
+    private boolean deliverEncoded(Piece piece, PartitionReading reading) {
+        SharedPiece.Part part = piece.shared() == null ? null : piece.shared().partAt(reading.next());
+        if (part == null
+                || !credit.covers(part.message().count(), part.message().payloadBytes())) {
+            return false;
+        }
+        credit.spend(part.message().count(), part.message().payloadBytes());
+        reading.moveTo(part.next(), part.lastEpoch());
+        resumeAt = part.batchAt();
+        if (!part.more()) {
+            done();
+        }
+        send(part.message());
+        return true;
+    }
+
+    private void deliver(Piece piece, PartitionReading reading) {
         PieceReader reader = here.reader();
-        reader.open(piece, resumeAt);
+        reader.open(piece.fetched(), resumeAt);
+        long from = reading.next();
         Records.Builder message = Records.newBuilder();
         int payloadBytes = 0;
         long messageBytes = 0;
@@ -233,45 +342,62 @@ final class Delivery {
                     payloadBytes += reader.recordBytes();
                     messageBytes +=
                             reader.recordBytes() + GatewayLimits.RECORD_OVERHEAD_BYTES * (1 + record.getHeadersCount());
-                    credit.spend(reader.recordBytes());
+                    credit.spend(1, reader.recordBytes());
                     reading.moveTo(reader.offset() + 1, reader.leaderEpoch());
                 }
             }
         } finally {
             // What was read before damage is good.
-            send(message, piece, reading, payloadBytes);
+            if (message.getRecordsCount() > 0) {
+                RecordsMessage made = complete(message, piece.fetched(), reading, payloadBytes);
+                if (piece.shared() != null && (!more || messageBytes >= MESSAGE_BYTES)) {
+                    var part = new SharedPiece.Part(made, reading.next(), reading.lastEpoch(), reader.batchAt(), more);
+                    made = piece.shared().offer(from, part);
+                }
+                send(made);
+            }
         }
         resumeAt = reader.batchAt();
         stop |= reading.atStop();
         if (!more || stop) {
-            done(piece);
+            done();
         }
         if (stop) {
             end(reading, null);
+        } else if (!more && piece.shared() == null) {
+            joinTail(
+                    reading,
+                    reading.next() > from && reading.next() >= piece.fetched().highWatermark());
         }
     }
 
-    private void send(Records.Builder message, Fetched piece, PartitionReading reading, int payloadBytes) {
-        if (message.getRecordsCount() > 0) {
-            gateway.listener().onBytes(RequestKind.SUBSCRIBE, payloadBytes);
-            owner.onRecords(message.setTopic(reading.partition().topic())
-                    .setPartition(reading.partition().partition())
-                    .setLeaderEpoch(reading.lastEpoch())
-                    .setHighWatermark(piece.highWatermark())
-                    .build());
-        }
+    private static RecordsMessage complete(
+            Records.Builder message, Fetched piece, PartitionReading reading, int payloadBytes) {
+        return RecordsMessage.of(
+                message.setTopic(reading.partition().topic())
+                        .setPartition(reading.partition().partition())
+                        .setLeaderEpoch(reading.lastEpoch())
+                        .setHighWatermark(piece.highWatermark())
+                        .build(),
+                payloadBytes);
+    }
+
+    private void send(RecordsMessage message) {
+        gateway.listener().onBytes(RequestKind.SUBSCRIBE, message.payloadBytes());
+        owner.onRecords(message);
     }
 
     /** The first piece is delivered, or useless. */
-    private void done(Fetched piece) {
-        pieces.remove();
-        here.reader().close(piece);
+    private void done() {
+        Piece piece = pieces.remove();
+        here.reader().close(piece.fetched());
         resumeAt = -1;
-        heldBytes -= bytes(piece);
-        piece.release().run();
+        count(piece, -1);
+        piece.fetched().release().run();
     }
 
     private void end(PartitionReading reading, LograftException why) {
+        leaveTail(reading.partition());
         open.remove(reading.partition());
         owner.onEnded(reading.partition(), reading.next(), why);
         if (consumer != null) {
@@ -281,6 +407,12 @@ final class Delivery {
 
     /** Keeps the node's books; where they do not balance, what is held here is dropped. */
     private void charge() {
+        if (behindBytes > BEHIND_BYTES_MAX
+                || (behindBytes > 0
+                        && gateway.fetchedBytes() > gateway.fetched().bytesMax())) {
+            suspend();
+            return;
+        }
         if (heldBytes < chargedBytes) {
             gateway.fetched().release(chargedBytes - heldBytes);
         } else if (heldBytes > chargedBytes
@@ -309,12 +441,12 @@ final class Delivery {
     }
 
     private void drop() {
-        pieces.forEach(piece -> {
-            here.reader().close(piece);
-            piece.release().run();
-        });
-        pieces.clear();
-        resumeAt = -1;
-        heldBytes = 0;
+        open.keySet().forEach(this::leaveTail);
+        // A deletion would not be reported again.
+        List<Piece> deletions = pieces.stream().filter(Delivery::isDeletion).toList();
+        while (!pieces.isEmpty()) {
+            done();
+        }
+        pieces.addAll(deletions);
     }
 }

@@ -146,8 +146,9 @@ final class GroupPlace {
     }
 
     /** Adds what identifies this subscriber as the partition's owner. */
-    Records withOwner(Records.Builder records) {
-        return records.setGroupEpoch(held.get(records.getPartition()).groupEpoch)
+    Records ownerFields(int partition) {
+        return Records.newBuilder()
+                .setGroupEpoch(held.get(partition).groupEpoch)
                 .setMemberId(transactional ? member.inbox().memberId() : "")
                 .build();
     }

@@ -5,6 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Net;
 import io.lograft.base.Rng;
 import io.lograft.base.WorkerPool;
+import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.ConsumerSettings;
@@ -24,8 +25,10 @@ import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
 import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.SubscribeGroup;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The client's logic for the callers of one loop with one principal. Owned by that loop. */
@@ -75,6 +78,7 @@ final class LoopGateway {
     private final ClientCounters counters = new ClientCounters();
     private final PieceReader reader;
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
+    private final Map<SharedTails.Key, SharedTails> tails = new HashMap<>();
     private ProducerCore shared;
     private long usedMs;
 
@@ -144,6 +148,14 @@ final class LoopGateway {
         ConsumerCore core = new ConsumerCore(settings, net, loop, metadata, offsets, rng, waits, counters);
         core.start();
         return core;
+    }
+
+    /** The tails that subscribers with this key share; their user releases them. */
+    SharedTails retainTails(SharedTails.Key key, InFlightBudget budget) {
+        SharedTails found =
+                tails.computeIfAbsent(key, absent -> new SharedTails(key, this, budget, () -> tails.remove(key)));
+        found.retain();
+        return found;
     }
 
     /**

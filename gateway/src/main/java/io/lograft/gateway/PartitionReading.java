@@ -12,6 +12,7 @@ final class PartitionReading {
     private long next;
     private int lastEpoch = -1;
     private long generation;
+    private boolean deleted;
 
     /**
      * @param next first offset wanted
@@ -51,6 +52,19 @@ final class PartitionReading {
             next = offset;
             lastEpoch = epoch;
         }
+    }
+
+    boolean hasStop() {
+        return stopOffset != NEVER || stopTimestampMs != NEVER;
+    }
+
+    /** Whether the topic was deleted. To seek again would read a new topic of its name. */
+    boolean isDeleted() {
+        return deleted;
+    }
+
+    void markDeleted() {
+        deleted = true;
     }
 
     boolean atStop() {

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.client.core.Fetched;
+import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.batch.RecordHeader;
@@ -153,7 +154,7 @@ final class PieceReader {
             record.setKey(counted(cursor.key()));
         }
         if (cursor.valueLength() >= 0) {
-            record.setValue(counted(cursor.value()));
+            record.setValue(value());
         }
         for (RecordHeader header : cursor.headers()) {
             Header.Builder message = record.addHeadersBuilder().setName(header.key());
@@ -168,6 +169,16 @@ final class PieceReader {
     /** Bytes of key, value and headers of the record that was made last. */
     int recordBytes() {
         return recordBytes;
+    }
+
+    /** Refers to the piece, which nobody changes. The buffer of a compressed batch is used again, so that is copied. */
+    private ByteString value() {
+        if (batch.compression() != Compression.NONE || !bytes.hasArray()) {
+            return counted(cursor.value());
+        }
+        recordBytes += cursor.valueLength();
+        return UnsafeByteOperations.unsafeWrap(
+                bytes.array(), bytes.arrayOffset() + cursor.valueView().position(), cursor.valueLength());
     }
 
     private ByteString counted(byte[] content) {

@@ -14,7 +14,6 @@ import io.lograft.proto.v1.PartitionStarted;
 import io.lograft.proto.v1.PartitionWaiting;
 import io.lograft.proto.v1.PartitionsGiven;
 import io.lograft.proto.v1.PartitionsTaken;
-import io.lograft.proto.v1.Records;
 import io.lograft.proto.v1.RecordsGone;
 import io.lograft.proto.v1.SubscribeCredit;
 import io.lograft.proto.v1.SubscribeRequest;
@@ -238,14 +237,10 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     }
 
     @Override
-    public void onRecords(Records records) {
-        link.send(SubscribeResponse.newBuilder()
-                .setRecords(group == null ? records : group.withOwner(records.toBuilder()))
-                .build());
+    public void onRecords(RecordsMessage records) {
+        link.send(group == null ? records.response() : records.with(group.ownerFields(records.partition())));
         if (group != null) {
-            group.delivered(
-                    records.getPartition(),
-                    records.getRecords(records.getRecordsCount() - 1).getOffset());
+            group.delivered(records.partition(), records.lastOffset());
         }
     }
 

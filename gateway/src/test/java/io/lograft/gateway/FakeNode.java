@@ -103,6 +103,10 @@ final class FakeNode implements RequestListener {
         outside.start();
     }
 
+    int subscriptions() {
+        return fetches.stream().mapToInt(fetch -> fetch.subscriptions.size()).sum();
+    }
+
     void onMetadata() {
         loop.execute(() -> List.copyOf(watches).forEach(Watch::push));
     }
@@ -270,13 +274,13 @@ final class FakeNode implements RequestListener {
             }
             long agreedEnd = partition.endOfEpoch(subscribe.getLastEpoch());
             boolean diverged = subscribe.getLastEpoch() >= 0 && subscribe.getOffset() > agreedEnd;
-            if (partition.leader != id || diverged || subscribe.getOffset() > partition.end()) {
+            if (bench.deniesReads || partition.leader != id || diverged || subscribe.getOffset() > partition.end()) {
                 subscriptions.remove(subscribe.getSubscriptionId());
                 ErrorCode gone = diverged ? ErrorCode.DIVERGED : ErrorCode.OFFSET_OUT_OF_RANGE;
                 ErrorCode why = partition.leader == id ? gone : ErrorCode.NOT_LEADER;
                 data.setDivergedEndOffset(agreedEnd);
                 link.send(FetchResponse.newBuilder()
-                        .addData(data.setError(error(why)))
+                        .addData(data.setError(error(bench.deniesReads ? ErrorCode.NOT_ALLOWED : why)))
                         .build());
                 return;
             }

@@ -46,6 +46,7 @@ final class GatewayBench {
     boolean swallowsAnswers;
     ErrorCode coordinatorError = ErrorCode.NONE;
     boolean swallowsMetadata;
+    boolean deniesReads;
     private long version = 1;
     private long producerIds = 100;
     private final ErrorTable errors = new ErrorTable();
@@ -287,6 +288,7 @@ final class GatewayBench {
     /** The caller's end of a stream. */
     final class Conversation<Q, P> implements LinkHandler<P> {
         final List<P> heard = new ArrayList<>();
+        final List<P> asSent = new ArrayList<>();
         Closed closed;
         private final String call;
         private Link<Q> link;
@@ -311,7 +313,9 @@ final class GatewayBench {
         }
 
         @Override
-        public void onMessage(P message) {
+        public void onMessage(P sent) {
+            P message = RecordsMessage.asReceived(sent);
+            asSent.add(sent);
             errors.heard(message);
             heard.add(message);
         }

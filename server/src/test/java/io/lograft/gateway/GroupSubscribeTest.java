@@ -144,6 +144,29 @@ class GroupSubscribeTest {
     }
 
     @Test
+    void aMemberThatSharesATailGetsItsOwnEpochAndCanAcknowledge() {
+        var member = subscribe();
+        groupEpoch = 3;
+        assign(List.of(0), offset(0, 0));
+        var other = subscribe(start().clearGroup());
+        for (int i = 0; i < 4; i++) {
+            write(0, 1);
+        }
+
+        assertEquals(1, bench.node(1).subscriptions());
+        assertEquals(offsets(0, 4), delivered(member, 0));
+        assertEquals(3, member.heard.get(member.heard.size() - 1).getRecords().getGroupEpoch());
+        assertEquals(0, other.heard.get(other.heard.size() - 1).getRecords().getGroupEpoch());
+        acknowledge(member, 0, 3);
+        assertEquals("commit [4]", lastHeard());
+
+        assign(List.of());
+        write(0, 1);
+        assertEquals(offsets(0, 4), delivered(member, 0));
+        assertEquals(offsets(0, 5), delivered(other, 0));
+    }
+
+    @Test
     void aSubscriberWithoutAGroupThatResumesWithItsEpochLearnsOfATruncation() {
         write(0, 10);
         truncateAndWrite(6, 10);

@@ -14,6 +14,7 @@ import io.lograft.base.Peer;
 import io.lograft.base.StreamAcceptor;
 import io.lograft.base.StreamType;
 import io.lograft.base.Timer;
+import io.lograft.gateway.RecordsMessage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -101,7 +102,7 @@ final class LocalPort implements NetServer {
         public void send(M message) {
             delivery.execute(() -> {
                 if (!closed.get()) {
-                    peer.onMessage(message);
+                    peer.onMessage(RecordsMessage.asReceived(message));
                 }
             });
         }

@@ -14,6 +14,7 @@ import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.store.DiskLogs;
 import io.lograft.features.api.Feature;
 import io.lograft.gateway.Gateway;
+import io.lograft.gateway.LocalLeader;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.Routes;
 import io.lograft.proto.Rpc;
@@ -99,7 +100,12 @@ public final class BrokerAssembly {
         nodePort.requireAllDeferred();
         Gateway gateway = new Gateway(
                 settings.gateway(platform.memory()),
-                platform.nets().callers(),
+                new LocalLeader(
+                        settings.options().nodeAddress(),
+                        nodePort.stream(Rpc.PRODUCE),
+                        nodePort.stream(Rpc.FETCH),
+                        platform.memory(),
+                        platform.nets().callers()),
                 platform.authorizer().enforcesAcls(),
                 platform.rng(),
                 platform.observers().requests());

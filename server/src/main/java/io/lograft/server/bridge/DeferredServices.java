@@ -70,9 +70,10 @@ public final class DeferredServices implements NetServer {
         calls.put(type.name(), acceptor);
     }
 
+    /** Who serves this kind of conversation; null if nobody does yet. */
     // The name decides both type arguments: whoever serves a type has put an acceptor of its messages there.
     @SuppressWarnings("unchecked")
-    private <Q, P> StreamAcceptor<Q, P> stream(StreamType<Q, P> type) {
+    public <Q, P> StreamAcceptor<Q, P> stream(StreamType<Q, P> type) {
         return (StreamAcceptor<Q, P>) streams.get(type.name());
     }
 

@@ -44,21 +44,6 @@ final class LoopGateway {
     /** Charged by the gateway before the producer sees a record. */
     private static final long UNLIMITED_BYTES = 1L << 40;
 
-    private static final ProducerSettings PRODUCER = new ProducerSettings(
-            BATCH_BYTES,
-            0,
-            UNLIMITED_BYTES,
-            RECORD_BYTES_MAX,
-            GatewayLimits.TIMEOUT_MAX_MS,
-            30_000,
-            5,
-            Acks.ACKS_ALL,
-            true,
-            Compression.NONE,
-            0,
-            BACKOFF,
-            ProducerSettings.MERGED_BYTES_DEFAULT);
-
     private static final int CONSUMER_BUFFER_BYTES = 1 << 20;
 
     private static final int SESSION_TIMEOUT_MS = 10_000;
@@ -80,6 +65,7 @@ final class LoopGateway {
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
     private final Map<SharedTails.Key, SharedTails> tails = new HashMap<>();
     private ProducerCore shared;
+    private SmallStreams smallStreams;
     private long usedMs;
 
     LoopGateway(GatewaySettings settings, Net net, EventLoop loop, Rng rng) {
@@ -130,8 +116,34 @@ final class LoopGateway {
 
     /** A producer with an identity of its own; its user closes it. */
     ProducerCore newProducer() {
+        return newProducer(GatewayLimits.TIMEOUT_MAX_MS);
+    }
+
+    SmallStreams smallStreams() {
+        if (smallStreams == null) {
+            smallStreams = new SmallStreams(
+                    newProducer(GatewayLimits.TIMEOUT_MAX_MS + SmallStreams.LATE_MS), loop.clock(), rng);
+        }
+        return smallStreams;
+    }
+
+    private ProducerCore newProducer(long deliveryTimeoutMs) {
+        ProducerSettings settings = new ProducerSettings(
+                BATCH_BYTES,
+                0,
+                UNLIMITED_BYTES,
+                RECORD_BYTES_MAX,
+                deliveryTimeoutMs,
+                30_000,
+                5,
+                Acks.ACKS_ALL,
+                true,
+                Compression.NONE,
+                0,
+                BACKOFF,
+                ProducerSettings.MERGED_BYTES_DEFAULT);
         ProducerCore core =
-                new ProducerCore(PRODUCER, net, loop, NO_WORKERS, metadata, rng, WaitListener.NONE, counters);
+                new ProducerCore(settings, net, loop, NO_WORKERS, metadata, rng, WaitListener.NONE, counters);
         core.start();
         return core;
     }
@@ -207,6 +219,9 @@ final class LoopGateway {
         sequenced.close();
         if (shared != null) {
             shared.close();
+        }
+        if (smallStreams != null) {
+            smallStreams.close();
         }
         metadata.close();
     }

@@ -8,13 +8,16 @@ import io.lograft.base.LograftException;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.TopicView;
+import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
- * One caller's stream of records, with an idempotent producer of its own. Reads on only while the stream and the node
- * hold little that waits, and the caller takes its answers. Owned by its connection's loop.
+ * One caller's stream of records, with an idempotent producer of its own unless it is one of the {@link SmallStreams}.
+ * Reads on only while the stream and the node hold little that waits, and the caller takes its answers. Owned by its
+ * connection's loop.
  */
 final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayStream {
     private static final long WAITING_BYTES = 2 << 20;
@@ -24,7 +27,16 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
     private final LoopGateway here;
     private final Link<PublishStreamResponse> link;
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
+    /** Requests whose topic is known, and that wait until the shared producer has decided the earlier ones. */
+    private final ArrayDeque<Pending> unsent = new ArrayDeque<>();
+
     private ProducerCore producer;
+    /** Whether a request could not share batches. Later ones do not try, because each change of producer costs a round trip. */
+    private boolean alone;
+    /** Undecided requests that a producer has. They are all in the same one, which keeps their order. */
+    private int sentRequests;
+
+    private boolean sharing;
     private String topic = "";
     private long waitingBytes;
     private int lookups;
@@ -64,6 +76,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         }
         Pending next = new Pending(request);
         pending.add(next);
+        gateway.listener().onBytes(RequestKind.PUBLISH, request.getSerializedSize());
         next.start(topic);
         gateReading();
     }
@@ -105,6 +118,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
             if (producer != null) {
                 producer.close();
             }
+            sendInOrder();
             gateway.work().end();
         }
     }
@@ -112,6 +126,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
     private void gateReading() {
         boolean read = !draining
                 && lookups == 0
+                && unsent.isEmpty()
                 && !waitingForBudget
                 && waitingBytes < WAITING_BYTES
                 && pending.size() < WAITING_REQUESTS
@@ -141,6 +156,26 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         }
     }
 
+    private void sendInOrder() {
+        while (!unsent.isEmpty()) {
+            Pending next = unsent.element();
+            if (ended) {
+                unsent.remove();
+                next.statuses.failRest(new LograftException(ErrorCode.SHUTTING_DOWN, "the stream has ended"));
+                continue;
+            }
+            alone = alone || !SmallStreams.mayShare(next.records, next.found, waitingBytes);
+            boolean share = !alone
+                    && (sentRequests == 0 || sharing)
+                    && !here.smallStreams().isLate();
+            if (sentRequests > 0 && share != sharing) {
+                return;
+            }
+            sharing = share;
+            unsent.remove().send();
+        }
+    }
+
     private ProducerCore producer() {
         if (producer == null) {
             producer = here.newProducer();
@@ -150,21 +185,22 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
 
     /** One request that is not answered yet. */
     private final class Pending implements TopicDirectory.Found {
-        private final PublishStreamRequest request;
         private final Statuses statuses;
         private final long chargedBytes;
         private final long arrivedNs = here.loop().clock().monotonicNs();
+        private List<PublishRecord> records;
+        private TopicView found;
+        private boolean sent;
         private boolean decided;
 
         private Pending(PublishStreamRequest request) {
-            this.request = request;
+            this.records = request.getRecordsList();
             this.statuses = new Statuses(request.getRecordsCount(), this::onDecided, this::release);
             this.chargedBytes = GatewayLimits.chargeOf(request.getSerializedSize(), request.getRecordsList());
         }
 
         private void start(String topicName) {
             waitingBytes += chargedBytes;
-            gateway.listener().onBytes(RequestKind.PUBLISH, request.getSerializedSize());
             if (!gateway.published().take(chargedBytes) && !waitingForBudget) {
                 waitingForBudget = true;
                 gateway.published().whenFree(() -> here.loop().execute(PublishStream.this::budgetIsFree));
@@ -185,14 +221,23 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         }
 
         @Override
-        public void onTopic(TopicView found) {
+        public void onTopic(TopicView view) {
             lookups--;
-            if (ended) {
-                statuses.failRest(new LograftException(ErrorCode.SHUTTING_DOWN, "the stream has ended"));
-                return;
-            }
-            new RecordSender(producer(), found, here.loop().clock()).send(request.getRecordsList(), statuses);
+            found = view;
+            unsent.add(this);
+            sendInOrder();
             gateReading();
+        }
+
+        private void send() {
+            sent = true;
+            sentRequests++;
+            if (sharing) {
+                here.smallStreams().send(records, found, statuses);
+            } else {
+                new RecordSender(producer(), found, here.loop().clock()).send(records, statuses);
+            }
+            records = List.of(); // The batches have them now.
         }
 
         @Override
@@ -203,6 +248,13 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         }
 
         private void release() {
+            records = List.of();
+            if (sent) {
+                sentRequests--;
+            }
+            if (sent && sharing) {
+                here.smallStreams().onDecided(statuses);
+            }
             waitingBytes -= chargedBytes;
             gateway.published().release(chargedBytes);
         }
@@ -214,6 +266,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
                             RequestKind.PUBLISH_STREAM,
                             here.loop().clock().monotonicNs() - arrivedNs,
                             all.firstFailure());
+            sendInOrder();
             flush();
             gateReading();
         }

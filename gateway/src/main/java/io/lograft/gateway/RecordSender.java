@@ -17,8 +17,15 @@ final class RecordSender {
     private final TopicView topic;
     private final TopicSettings settings;
     private final Clock clock;
+    private final int defaultPartition;
 
     RecordSender(ProducerCore producer, TopicView topic, Clock clock) {
+        this(producer, topic, clock, -1);
+    }
+
+    /** @param defaultPartition for records that name none; -1 lets the producer choose */
+    RecordSender(ProducerCore producer, TopicView topic, Clock clock, int defaultPartition) {
+        this.defaultPartition = defaultPartition;
         this.producer = producer;
         this.topic = topic;
         this.settings = TopicSettings.of(topic.configs());
@@ -42,12 +49,13 @@ final class RecordSender {
             statuses.failed(index, problem);
             return;
         }
-        statuses.chosen(index, outgoing.partition());
+        int partition = record.hasPartition() ? outgoing.partition() : defaultPartition;
+        statuses.chosen(index, partition);
         try {
             boolean taken = producer.accumulator()
                     .tryAppend(
                             topic,
-                            outgoing.partition(),
+                            partition,
                             outgoing.timestampMs(),
                             outgoing.key(),
                             outgoing.value(),

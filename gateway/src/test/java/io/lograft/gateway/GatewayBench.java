@@ -298,8 +298,13 @@ final class GatewayBench {
         }
 
         void say(Q message) {
-            callerLoop.execute(() -> link.send(message));
+            send(message);
             settle();
+        }
+
+        /** No time passes. */
+        void send(Q message) {
+            callerLoop.execute(() -> link.send(message));
         }
 
         void setReading(boolean reading) {

@@ -1,9 +1,11 @@
 package io.lograft.gateway;
 
 import com.google.protobuf.ByteString;
+import io.lograft.proto.Payloads;
 import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.PublishRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +17,9 @@ import java.util.List;
  * @param value may be null
  */
 record OutgoingRecord(int partition, long timestampMs, byte[] key, byte[] value, List<RecordHeader> headers) {
+    /** Copying so little costs less than finding the array. */
+    private static final int COPIED_BYTES_MAX = 128;
+
     /** @param wallMs the time of a record that has none */
     static OutgoingRecord of(PublishRecord record, long wallMs) {
         List<RecordHeader> headers = new ArrayList<>(record.getHeadersCount());
@@ -30,6 +35,11 @@ record OutgoingRecord(int partition, long timestampMs, byte[] key, byte[] value,
     }
 
     private static byte[] bytes(ByteString field) {
-        return field.toByteArray();
+        if (field.size() <= COPIED_BYTES_MAX) {
+            return field.toByteArray();
+        }
+        // The parser's own array, which is only read.
+        ByteBuffer parsed = Payloads.arrayOf(field);
+        return parsed.array().length == field.size() ? parsed.array() : field.toByteArray();
     }
 }

@@ -27,12 +27,14 @@ final class PublishCall implements TopicDirectory.Found {
     private final StateReservations reservations;
     private final Peer caller;
     private final LoopGateway here;
-    private final PublishRequest request;
     private final CallReply<PublishResponse> reply;
     private final Statuses statuses;
     private final long timeoutMs;
     private final long chargedBytes;
     private final long arrivedNs;
+    /** Without its records once they are in batches: the request is charged for one copy. */
+    private PublishRequest request;
+
     private Timer deadline;
     private SequencedPlan plan;
 
@@ -93,6 +95,7 @@ final class PublishCall implements TopicDirectory.Found {
                 here.shared().accumulator().endBatches(topic);
             }
         }
+        request = request.toBuilder().clearRecords().build();
     }
 
     @Override
@@ -117,7 +120,7 @@ final class PublishCall implements TopicDirectory.Found {
         if (topic.partitions().size() == 1) {
             write(topic); // Its only log has seen every use of the state.
         } else {
-            reserve(topic, plan.reservation());
+            reserve(topic, plan.reservation(request.getRecordsList()));
         }
     }
 

@@ -49,7 +49,7 @@ final class SequencedPlan {
     private static final int FIRST_BYTES = 1 << 10;
     private static final int EPOCH_MAX = Short.MAX_VALUE;
 
-    private final PublishRequest request;
+    private final ProducerState state;
     private final TopicView topic;
     private final TopicSettings settings;
     private final long wallMs;
@@ -59,15 +59,13 @@ final class SequencedPlan {
     private final int[] chosen;
 
     SequencedPlan(PublishRequest request, TopicView topic, long wallMs) {
-        this.request = request;
+        this.state = request.getProducer();
         this.topic = topic;
         this.settings = TopicSettings.of(topic.configs());
         this.wallMs = wallMs;
         this.chosen = new int[request.getRecordsCount()];
-        request.getProducer()
-                .getSequencesList()
-                .forEach(each -> sequences.put(each.getPartition(), each.getSequence()));
-        fill();
+        state.getSequencesList().forEach(each -> sequences.put(each.getPartition(), each.getSequence()));
+        fill(request.getRecordsList());
     }
 
     /** Why the state is none that OpenProducer or Publish gave; null if it may be. */
@@ -113,14 +111,14 @@ final class SequencedPlan {
         return null;
     }
 
-    private void fill() {
+    private void fill(List<PublishRecord> records) {
         int keyless = keylessPartition();
         for (int i = 0; i < chosen.length; i++) {
-            PublishRecord record = request.getRecords(i);
+            PublishRecord record = records.get(i);
             OutgoingRecord outgoing = OutgoingRecord.of(record, wallMs);
             LograftException problem = problem(record, outgoing);
             chosen[i] = problem == null ? choose(outgoing, keyless) : -1;
-            if (problem != null || !append(i, outgoing)) {
+            if (problem != null || !append(i, outgoing, record.hasTimestampMs())) {
                 problems.put(i, problem != null ? problem : tooMuch(chosen[i]));
             }
         }
@@ -145,11 +143,11 @@ final class SequencedPlan {
                         + " not exist, open another producer and choose one that does");
     }
 
-    private boolean append(int i, OutgoingRecord record) {
+    private boolean append(int i, OutgoingRecord record, boolean hasOwnTimestamp) {
         Filling filling = fillings.computeIfAbsent(chosen[i], unknown -> new Filling(RecordRules.batchBytesMax(topic)));
         filling.records.add(i);
         filling.breaksTopicRule |= RecordRules.topicRuleProblem(record, settings, wallMs) != null;
-        filling.hasOwnTimestamps &= request.getRecords(i).hasTimestampMs();
+        filling.hasOwnTimestamps &= hasOwnTimestamp;
         return filling.builder.tryAppend(record.timestampMs(), record.key(), record.value(), record.headers());
     }
 
@@ -157,13 +155,12 @@ final class SequencedPlan {
         if (record.partition() >= 0) {
             return record.partition();
         }
-        int count = request.getProducer().getPartitionCount();
+        int count = state.getPartitionCount();
         return record.key() == null ? keyless : Murmur2.partition(record.key(), count);
     }
 
     /** Records without a key go to one partition together, to another with each state. */
     private int keylessPartition() {
-        ProducerState state = request.getProducer();
         byte[] seed = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(state.getProducerId())
                 .putLong(written() + state.getProducerEpoch())
@@ -176,11 +173,9 @@ final class SequencedPlan {
     }
 
     /** The same for all attempts of a request, whatever their timeouts. */
-    StateReservation reservation() {
-        ProducerState state = request.getProducer();
-        byte[] digest = Digests.sha256(PublishRequest.newBuilder()
-                .addAllRecords(request.getRecordsList())
-                .build());
+    StateReservation reservation(List<PublishRecord> records) {
+        byte[] digest = Digests.sha256(
+                PublishRequest.newBuilder().addAllRecords(records).build());
         return StateReservation.newBuilder()
                 .setProducerId(state.getProducerId())
                 .setProducerEpoch(state.getProducerEpoch())
@@ -216,7 +211,6 @@ final class SequencedPlan {
     }
 
     private Batch batch(int partition, Filling filling) {
-        ProducerState state = request.getProducer();
         ByteBuffer bytes = filling.builder.build(
                 state.getProducerId(), (short) state.getProducerEpoch(), sequences.getOrDefault(partition, 0));
         // A caller only gets a state after everything before it was written.
@@ -232,7 +226,7 @@ final class SequencedPlan {
         Map<Integer, Integer> advanced = new TreeMap<>(sequences);
         fillings.forEach((partition, filling) -> advanced.put(
                 partition, sequences.getOrDefault(partition, 0) + filling.records.size() & Integer.MAX_VALUE));
-        ProducerState.Builder next = request.getProducer().toBuilder()
+        ProducerState.Builder next = state.toBuilder()
                 .clearSequences()
                 .setPartitionCount(topic.partitions().size());
         advanced.forEach((partition, sequence) -> next.addSequences(

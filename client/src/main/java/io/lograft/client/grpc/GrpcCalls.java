@@ -54,6 +54,7 @@ public final class GrpcCalls<Q, P> implements ServerCallHandler<Q, P> {
             } catch (Throwable thrown) {
                 loop.fault(thrown);
             }
+            request = null; // gRPC keeps this listener until the call is answered.
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.lograft.base;
 
+import java.nio.ByteBuffer;
+import java.util.List;
+
 /** One direction of a conversation, seen by its sender. Owned by the loop that it was opened or accepted on. */
 public interface Link<M> {
     /** Queues a message. Dropped if the link is closed. Must not be called on and on while {@link #isReady} is false. */
@@ -10,6 +13,16 @@ public interface Link<M> {
      * link that hands the messages themselves to its peer never runs it.
      */
     default void afterSent(Runnable task) {}
+
+    /** Whether {@link #sendSerialized} may be called. That stays so until the next {@link #send}. */
+    default boolean takesSerialized() {
+        return false;
+    }
+
+    /** As {@link #send}, for the parts of a serialized message. Direct buffers are not copied; see {@link #afterSent}. */
+    default void sendSerialized(List<ByteBuffer> parts) {
+        throw new UnsupportedOperationException("this link takes only messages");
+    }
 
     /** Whether little enough is queued that sending more makes sense; {@link LinkHandler#onReady} follows a false. */
     boolean isReady();

@@ -70,7 +70,7 @@ public final class NodeMemory {
         return directReads;
     }
 
-    /** As {@link #directReads}, for gRPC, which serializes only from arrays. */
+    /** As {@link #directReads}, for links that copy or parse what was read. */
     public ReadBuffers heapReads() {
         return heapReads;
     }

@@ -7,6 +7,8 @@ import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.Peer;
 import io.lograft.base.StreamAcceptor;
+import java.nio.ByteBuffer;
+import java.util.List;
 
 /** The server's end of a conversation. Owned by its connection's loop. Open until either side ends it, then closed. */
 final class ServerLink<Q, P> extends ServerCall.Listener<Q> implements Link<P> {
@@ -14,12 +16,14 @@ final class ServerLink<Q, P> extends ServerCall.Listener<Q> implements Link<P> {
     private final NettyLoop loop;
     private final Delivery delivery;
     private final Inbox<Q> inbox;
+    private final SerializedResponses serialized;
     private LinkHandler<Q> handler;
     private boolean closed;
 
     ServerLink(ServerCall<Q, P> call, NettyLoop loop) {
         this.call = call;
         this.loop = loop;
+        this.serialized = call.getAttributes().get(SerializedResponses.KEY);
         this.delivery = new Delivery(loop);
         this.inbox = new Inbox<>(message -> handler.onMessage(message), call::request);
     }
@@ -38,10 +42,26 @@ final class ServerLink<Q, P> extends ServerCall.Listener<Q> implements Link<P> {
         }
     }
 
-    /** gRPC serializes a message before {@link #send} returns. */
+    /** gRPC itself serializes a message before {@link #send} returns. */
     @Override
     public void afterSent(Runnable task) {
-        task.run();
+        if (serialized == null) {
+            task.run();
+        } else {
+            serialized.afterSent(task);
+        }
+    }
+
+    @Override
+    public boolean takesSerialized() {
+        return serialized != null && serialized.takesSerialized();
+    }
+
+    @Override
+    public void sendSerialized(List<ByteBuffer> parts) {
+        if (!closed && !call.isCancelled()) {
+            serialized.sendSerialized(parts);
+        }
     }
 
     @Override

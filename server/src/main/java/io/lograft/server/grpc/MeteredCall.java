@@ -1,6 +1,7 @@
 package io.lograft.server.grpc;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.Attributes;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -9,8 +10,11 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.lograft.base.ErrorCode;
 import io.lograft.client.grpc.GrpcStatus;
+import io.lograft.client.grpc.SerializedResponses;
 import io.lograft.proto.Rpc;
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * handler then sees it as cancelled. Owned by the connection's loop; only gRPC's health service sends from other threads.
  */
 @NullMarked
-final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
+final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> implements SerializedResponses {
     /** A call that was ended and still holds memory after this many checks has a peer that does not read its socket. */
     private static final int LINGER_CHECKS = 4;
 
@@ -27,6 +31,15 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
     private final CallPools pools;
     private final RequestFlow requests;
     private final ResponseFlow responses;
+    private final DirectFrames frames;
+    private Runnable onFramesDrained = () -> {};
+
+    /** Whether gRPC has sent a response, and thus the headers. */
+    private boolean hasSent;
+
+    /** Whether gRPC's queue holds a response, which a direct write would overtake. */
+    private boolean grpcHasQueued;
+
     private volatile boolean closed;
     private volatile boolean ended;
     private int checksSinceEnd;
@@ -43,13 +56,16 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
         this.pools = pools;
         this.requests = new RequestFlow(stream, pools.requests(), messageBytesMax, () -> call.request(1));
         this.responses = new ResponseFlow(stream, pools.responses());
+        this.frames = new DirectFrames(stream.allocator(), stream::write, () -> onFramesDrained.run());
         // With this threshold gRPC's onReady means that the socket has taken everything.
         call.setOnReadyThreshold(1);
     }
 
     /** Starts the handler. {@code onGone} runs when the call holds no memory any more. */
     ServerCall.Listener<Q> start(ServerCallHandler<Q, P> handler, Metadata headers, Runnable onGone) {
-        return new Events(handler.startCall(this, headers), onGone);
+        Events events = new Events(handler.startCall(this, headers), onGone);
+        onFramesDrained = events::onReady;
+        return events;
     }
 
     void beforeData(ByteBuf frame) {
@@ -148,21 +164,54 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
             return;
         }
         if (stream.loop().inLoop() && message instanceof MessageLite sized) {
-            if (pools.fromClient() && !responses.admits(sized.getSerializedSize())) {
-                // The request may have changed something, so the client must not take it for refused.
-                end(
-                        is(Rpc.FETCH.name()) || is(Rpc.SUBSCRIBE.name())
-                                ? ErrorCode.THROTTLED
-                                : ErrorCode.UNKNOWN_OUTCOME,
-                        "the response was dropped: unread responses take "
-                                + pools.responses().usedBytes()
-                                + " bytes, more than response.bytes.max allows; retry later");
+            if (!charge(sized.getSerializedSize())) {
                 return;
             }
-            responses.onQueued(sized.getSerializedSize());
-            connection.watch();
+            hasSent = true;
+            grpcHasQueued = true;
         }
         delegate().sendMessage(message);
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        Attributes attributes = super.getAttributes();
+        return is(Rpc.FETCH.name()) ? attributes.toBuilder().set(KEY, this).build() : attributes;
+    }
+
+    @Override
+    public boolean takesSerialized() {
+        return hasSent && !grpcHasQueued;
+    }
+
+    @Override
+    public void sendSerialized(List<ByteBuffer> parts) {
+        if (!ended
+                && !closed
+                && charge(parts.stream().mapToInt(ByteBuffer::remaining).sum())) {
+            frames.write(parts);
+        }
+    }
+
+    @Override
+    public void afterSent(Runnable task) {
+        frames.afterSent(task);
+    }
+
+    /** Returns whether the response may be queued; if not, the call has ended. */
+    private boolean charge(int bytes) {
+        if (pools.fromClient() && !responses.admits(bytes)) {
+            // The request may have changed something, so the client must not take it for refused.
+            end(
+                    is(Rpc.FETCH.name()) || is(Rpc.SUBSCRIBE.name()) ? ErrorCode.THROTTLED : ErrorCode.UNKNOWN_OUTCOME,
+                    "the response was dropped: unread responses take "
+                            + pools.responses().usedBytes()
+                            + " bytes, more than response.bytes.max allows; retry later");
+            return false;
+        }
+        responses.onQueued(bytes);
+        connection.watch();
+        return true;
     }
 
     @Override
@@ -220,7 +269,8 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
         public void onReady() {
             boolean wasReady = started && responses.isReady();
             started = true;
-            if (MeteredCall.this.delegate().isReady()) {
+            grpcHasQueued &= !MeteredCall.this.delegate().isReady();
+            if (!grpcHasQueued && frames.isDrained()) {
                 responses.onDrained();
             }
             if (!wasReady && isReady()) {

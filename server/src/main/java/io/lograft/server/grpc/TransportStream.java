@@ -1,14 +1,20 @@
 package io.lograft.server.grpc;
 
 import io.lograft.base.EventLoop;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.concurrent.PromiseCombiner;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** The HTTP/2 stream under a gRPC call, for the flow control that gRPC does not expose. Owned by the connection's loop. */
@@ -67,6 +73,22 @@ final class TransportStream {
         return (window << 32)
                 + context.channel().bytesBeforeWritable()
                 - context.channel().bytesBeforeUnwritable();
+    }
+
+    ByteBufAllocator allocator() {
+        return context.alloc();
+    }
+
+    /** Queues data past gRPC, which must have nothing of this stream in its own queue. The future never completes successfully at once. */
+    ChannelFuture write(List<ByteBuf> buffers) {
+        PromiseCombiner all = new PromiseCombiner(context.executor());
+        for (ByteBuf buffer : buffers) {
+            all.add(handler.encoder().writeData(context, stream.id(), buffer, 0, false, context.newPromise()));
+        }
+        ChannelPromise written = context.newPromise();
+        all.finish(written);
+        loop.execute(context.channel()::flush);
+        return written;
     }
 
     /** Runs the task when the socket has taken everything that the connection has queued for it, or is closed. */

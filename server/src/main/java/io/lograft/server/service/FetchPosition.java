@@ -10,7 +10,6 @@ import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.FetchSubscription;
-import io.lograft.proto.Payloads;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.Subscribe;
 import java.nio.ByteBuffer;
@@ -104,7 +103,7 @@ final class FetchPosition {
         }
     }
 
-    private void onData(FetchData.Builder data, long next, ReadBuffers.Loan buffer) {
+    private void onData(FetchData.Builder data, List<ByteBuffer> batches, long next, ReadBuffers.Loan buffer) {
         if (closed) {
             buffer.release();
             return;
@@ -120,7 +119,16 @@ final class FetchPosition {
         FetchWindow.Lease used = lease;
         lease = null;
         nextOffset = next;
-        stream.onRead(this, data.setSubscriptionId(subscriptionId()).build(), used, buffer);
+        int bytes = 0;
+        for (ByteBuffer batch : batches) {
+            bytes += batch.remaining();
+        }
+        stream.onRead(
+                this,
+                new PendingResponse.Read(
+                        data.setSubscriptionId(subscriptionId()).build(), batches, bytes),
+                used,
+                buffer);
     }
 
     private void retry(int bytes) {
@@ -165,19 +173,14 @@ final class FetchPosition {
 
         @Override
         public void onBatches(List<ByteBuffer> batches, long next, PartitionReader.Bounds bounds) {
-            int bytes = 0;
-            for (ByteBuffer batch : batches) {
-                bytes += batch.remaining();
-            }
             FetchData.Builder data = FetchData.newBuilder()
                     .setHighWatermark(bounds.highWatermark())
                     .setLogStartOffset(bounds.logStartOffset())
-                    .setBatches(Payloads.concatenate(batches, bytes))
                     .setDivergedEndOffset(-1);
             if (request.getReadCommitted()) {
                 data.setLastStableOffset(Math.max(0, bounds.lastStableOffset()));
             }
-            onData(data, next, buffer);
+            onData(data, batches, next, buffer);
         }
 
         @Override
@@ -191,7 +194,7 @@ final class FetchPosition {
             if (end.error().refreshMetadata()) {
                 data.setLeader(Hints.message(partitions.leaderOf(fetch, id, end.leader())));
             }
-            onData(data, nextOffset, buffer);
+            onData(data, List.of(), nextOffset, buffer);
         }
     }
 }

@@ -61,7 +61,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     /** Positions that could read now; each at most once, in turn. */
     private final LinkedHashSet<FetchPosition> turns = new LinkedHashSet<>();
 
-    private FetchResponse.Builder response = FetchResponse.newBuilder();
+    private PendingResponse response = new PendingResponse();
     private int responseBytes;
     private long credit;
 
@@ -190,16 +190,17 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     }
 
     ReadBuffers.Loan newBuffer() {
-        return memory.heapReads().newLoan();
+        return (link.takesSerialized() ? memory.directReads() : memory.heapReads()).newLoan();
     }
 
     /** A read brought data, or the end of its subscription. The lease and the buffer now belong to the stream. */
-    void onRead(FetchPosition position, FetchData data, FetchWindow.Lease lease, ReadBuffers.Loan buffer) {
-        int bytes = data.getBatches().size();
+    void onRead(FetchPosition position, PendingResponse.Read read, FetchWindow.Lease lease, ReadBuffers.Loan buffer) {
+        FetchData data = read.data();
+        int bytes = read.batchBytes();
         if (responseBytes > 0 && responseBytes + bytes > RESPONSE_BYTES_MAX) {
             flush();
         }
-        response.addData(data);
+        response.add(read);
         responseLeases.add(lease);
         responseBuffers.add(buffer);
         responseBytes += bytes > 0 ? bytes : Math.max(1, data.getSerializedSize());
@@ -218,7 +219,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
 
     /** The subscription ends without a read. */
     void onEnded(FetchPosition position, FetchData error) {
-        onRead(position, error, window.newLease(), newBuffer());
+        onRead(position, new PendingResponse.Read(error, List.of(), 0), window.newLease(), newBuffer());
     }
 
     /** A read brought nothing, and must be repeated when there is memory and credit. */
@@ -303,13 +304,17 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private void flush() {
         if (!closed && responseBytes > 0) {
             // The transport charges the queued bytes to the same pool.
-            link.send(response.build());
+            if (link.takesSerialized()) {
+                link.sendSerialized(response.serialized());
+            } else {
+                link.send(response.message());
+            }
             releaseResponse();
         }
     }
 
     private void releaseResponse() {
-        response = FetchResponse.newBuilder();
+        response = new PendingResponse();
         responseBytes = 0;
         responseLeases.forEach(FetchWindow.Lease::close);
         responseLeases.clear();

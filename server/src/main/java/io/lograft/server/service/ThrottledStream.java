@@ -9,6 +9,8 @@ import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.QuotaPause;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.Throttler;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -79,6 +81,16 @@ final class ThrottledStream<P> implements Link<P>, Throttler {
     @Override
     public void afterSent(Runnable task) {
         link.afterSent(task);
+    }
+
+    @Override
+    public boolean takesSerialized() {
+        return link.takesSerialized();
+    }
+
+    @Override
+    public void sendSerialized(List<ByteBuffer> parts) {
+        link.sendSerialized(parts);
     }
 
     @Override

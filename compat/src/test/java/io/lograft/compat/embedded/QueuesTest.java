@@ -301,6 +301,37 @@ class QueuesTest extends QueueFixture {
     }
 
     @Test
+    void withKeyOrderKafkasConsumerIsNotSentTheWholeBatchForEachRecord() {
+        configure("share.key.order.enable=true");
+        List<String> sent = IntStream.range(0, 20)
+                .mapToObj(i -> "a" + i + "x".repeat(2_000))
+                .toList();
+        try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("linger.ms", "1000")))) {
+            var results =
+                    sent.stream().map(value -> producer.send(record(value))).toList();
+            producer.flush();
+            results.forEach(CompletableFuture::join);
+        }
+        try (var consumer = shareConsumer(Map.of())) {
+            List<String> received = new ArrayList<>();
+            await().atMost(LIMIT)
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> {
+                        consumer.poll(Duration.ofMillis(100)).forEach(record -> received.add(record.value()));
+                        return received.size() >= sent.size();
+                    });
+            assertEquals(sent, received);
+            double bytes = consumer.metrics().entrySet().stream()
+                    .filter(metric -> metric.getKey().name().equals("incoming-byte-total")
+                            && metric.getKey().tags().size() == 1)
+                    .mapToDouble(metric -> (Double) metric.getValue().metricValue())
+                    .sum();
+            assertTrue(bytes > 40_000 && bytes < 120_000, bytes + " bytes were received for 40,000");
+        }
+    }
+
+    @Test
     void aBatchThatGetsNoRoomIsSplit() {
         configure("share.partition.max.record.locks=100");
         for (int first = 0; first < 120; first += 40) {

@@ -228,6 +228,18 @@ public final class ShareSession {
         return batches.build();
     }
 
+    /** The same records, in batches without most of the records that were not fetched. */
+    public Fetched reduce(Fetched fetched) {
+        RecordCursor cursor = queues.ofLoop(loop).cursor();
+        return new Fetched(
+                fetched.parts().stream()
+                        .map(part -> SparseBatches.reduce(part, cursor))
+                        .toList(),
+                fetched.refused(),
+                fetched.contended(),
+                fetched.memory());
+    }
+
     /** Decides about fetched records that do not reach the worker. */
     public void settle(TopicIdPartition id, List<Taken.Delivery> records, QueueOutcome outcome) {
         Attachment attachment = attachments.get(id);

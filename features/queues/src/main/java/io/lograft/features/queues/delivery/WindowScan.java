@@ -22,7 +22,7 @@ final class WindowScan implements PartitionReader.Receiver {
     private static final int BYTES_MAX = 1 << 20;
     private static final long RETRY_MS = 100;
 
-    /** How long a batch waits for room for all of its records. Its parts would each be scanned, fetched and sent as the whole batch. */
+    /** How long a batch waits for room for all of its records. The whole batch would be scanned and fetched for each of its parts. */
     private static final long SPLIT_AFTER_MS = 50;
 
     /** Longer keys that share this prefix and their length are taken for one key. */

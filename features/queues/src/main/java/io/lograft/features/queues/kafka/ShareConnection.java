@@ -6,6 +6,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.features.queues.delivery.Fetched;
 import io.lograft.features.queues.delivery.Queues;
 import io.lograft.features.queues.delivery.ShareSession;
 import io.lograft.kafka.request.Access;
@@ -136,7 +137,8 @@ public final class ShareConnection implements ConnectionState {
                     message.maxBytes(),
                     message.shareAcquireMode() == 0,
                     waitMs,
-                    result -> {
+                    whole -> {
+                        Fetched result = open.reduce(whole);
                         request.whenFinished(result.memory()::release);
                         admitted.transferred(result.bytes());
                         last.onFetched(result.parts(), clock.monotonicMs());

@@ -265,12 +265,13 @@ final class Delivery implements SharedTails.Subscriber {
         count(piece, 1);
         if (isDeletion(piece)) {
             open.get(piece.fetched().partition()).markDeleted();
+            leaveTail(piece.fetched().partition());
         }
     }
 
     private void count(Piece piece, int sign) {
         heldBytes += sign * (piece.shared() == null ? piece.bytes() : SHARE_BYTES);
-        behindBytes += piece.shared() == null ? 0 : sign * piece.bytes();
+        behindBytes += piece.shared() == null ? 0 : sign * piece.shared().bytes();
     }
 
     private static boolean isDeletion(Piece piece) {

@@ -3,7 +3,9 @@ package io.lograft.gateway;
 import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.client.core.Fetched;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class SharedPiece {
-    /** Compressed batches can make far more messages than they take themselves. */
-    private static final long ENCODED_BYTES_MAX = 4 << 20;
+    /** The objects around a piece's batches, or around a message's bytes. */
+    private static final long OVERHEAD_BYTES = 384;
 
-    private static final long MESSAGE_OVERHEAD_BYTES = 512;
+    /** The pieces of one topic's tails that have messages. Older ones give way, so that a slow subscriber cannot keep many. */
+    static final class Encoded {
+        private static final long BYTES_MAX = 4 << 20;
+
+        private final Set<SharedPiece> pieces = new LinkedHashSet<>();
+        private long bytes;
+    }
 
     /**
      * A message, and where a subscriber stands after it.
@@ -29,18 +37,25 @@ final class SharedPiece {
     private final Fetched fetched;
     private final long firstOffset;
     private final InFlightBudget budget;
+    private final Encoded encoded;
     private final List<Part> parts = new ArrayList<>(1);
     private long encodedBytes;
     private int holders;
 
     /** @param firstOffset the position from which the batches were fetched */
-    SharedPiece(Fetched fetched, long firstOffset, int holders, InFlightBudget budget) {
+    SharedPiece(Fetched fetched, long firstOffset, int holders, InFlightBudget budget, Encoded encoded) {
         this.fetched = fetched;
         this.firstOffset = firstOffset;
         this.holders = holders;
         this.budget = budget;
+        this.encoded = encoded;
         // The bytes are here already. Subscribers that cannot deliver them at once drop them if the budget is exceeded.
-        budget.take(fetched.batches().remaining());
+        budget.take(bytes());
+    }
+
+    /** What it takes without its messages. */
+    long bytes() {
+        return fetched.batches().remaining() + OVERHEAD_BYTES;
     }
 
     /** One holder's view of the piece. */
@@ -69,21 +84,36 @@ final class SharedPiece {
         if (holders == 1 || position != encodedUntil) {
             return part.message();
         }
-        long bytes = part.message().response().getSerializedSize() + MESSAGE_OVERHEAD_BYTES;
+        long bytes = part.message().response().getSerializedSize() + OVERHEAD_BYTES;
         // The other half is left to fetched batches, which cost more to get again.
-        if (encodedBytes + bytes > ENCODED_BYTES_MAX || budget.bytesInFlight() + bytes > budget.bytesMax() / 2) {
+        if (encodedBytes + bytes > Encoded.BYTES_MAX || budget.bytesInFlight() + bytes > budget.bytesMax() / 2) {
             return part.message();
         }
-        budget.take(bytes);
+        encoded.pieces.remove(this);
+        while (encoded.bytes + bytes > Encoded.BYTES_MAX) {
+            encoded.pieces.iterator().next().dropParts();
+        }
+        encoded.pieces.add(this);
+        encoded.bytes += bytes;
         encodedBytes += bytes;
-        RecordsMessage encoded = part.message().encoded();
-        parts.add(new Part(encoded, part.next(), part.lastEpoch(), part.batchAt(), part.more()));
-        return encoded;
+        budget.take(bytes);
+        RecordsMessage message = part.message().encoded();
+        parts.add(new Part(message, part.next(), part.lastEpoch(), part.batchAt(), part.more()));
+        return message;
+    }
+
+    private void dropParts() {
+        parts.clear();
+        encoded.pieces.remove(this);
+        encoded.bytes -= encodedBytes;
+        budget.release(encodedBytes);
+        encodedBytes = 0;
     }
 
     private void release() {
         if (--holders == 0) {
-            budget.release(fetched.batches().remaining() + encodedBytes);
+            dropParts();
+            budget.release(bytes());
         }
     }
 }

@@ -60,6 +60,7 @@ final class SharedTails {
     /** For each partition without a tail, the subscriber that reached its end last. A tail begins with the second. */
     private final Map<TopicPartition, Subscriber> alone = new HashMap<>();
 
+    private final SharedPiece.Encoded encoded = new SharedPiece.Encoded();
     private @Nullable ConsumerCore consumer;
     private int users;
     private long seeks;
@@ -189,7 +190,7 @@ final class SharedTails {
         if (batches == null || !batches.hasRemaining()) {
             return;
         }
-        SharedPiece shared = new SharedPiece(piece, tail.end.next(), tail.subscribers.size(), budget);
+        SharedPiece shared = new SharedPiece(piece, tail.end.next(), tail.subscribers.size(), budget, encoded);
         RecordBatch batch = new RecordBatch();
         for (int at = batches.position(); at < batches.limit(); at = batch.endPosition()) {
             batch.wrap(batches, at);

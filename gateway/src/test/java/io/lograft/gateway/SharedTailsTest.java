@@ -97,6 +97,22 @@ class SharedTailsTest {
     }
 
     @Test
+    void oneThatStopsKeepsFewOfTheMessagesThatCompressedBatchesMake() {
+        List<Subscriber> fast = List.of(subscribe(start()), subscribe(start()));
+        Subscriber slow = subscribe(withCredit(3));
+        catchUp();
+        for (int i = 0; i < 60; i++) {
+            write(2, 100_000, Compression.GZIP);
+        }
+        assertTrue(heldBytes() <= 5 << 20, () -> heldBytes() + " bytes are held");
+        assertSame(fast.get(0).lastSent(), fast.get(1).lastSent());
+
+        slow.grant(1_000);
+        slow.assertHasAll();
+        assertEquals(0, heldBytes());
+    }
+
+    @Test
     void aTruncationIsReportedToEachForItsOwnPosition() {
         Subscriber ahead = subscribe(start());
         Subscriber behind = subscribe(withCredit(3));

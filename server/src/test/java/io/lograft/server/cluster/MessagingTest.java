@@ -158,6 +158,32 @@ class MessagingTest {
         again.await();
     }
 
+    @Test
+    void subscribersThatShareATailEachGetEveryRecord() {
+        topic("tailed", 1);
+        List<Collected<SubscribeResponse>> all = List.of(new Collected<>(), new Collected<>(), new Collected<>());
+        List<StreamObserver<SubscribeRequest>> streams = all.stream()
+                .map(MessagingServiceGrpc.newStub(channel)::subscribe)
+                .toList();
+        SubscribeRequest first = SubscribeRequest.newBuilder()
+                .setStart(start("tailed").clearStop())
+                .build();
+        streams.forEach(stream -> stream.onNext(first));
+        List<Long> written = new ArrayList<>();
+        for (int round = 0; round < 10; round++) {
+            calls().publish(PublishRequest.newBuilder()
+                            .setTopic("tailed")
+                            .addAllRecords(records(40, 10_000))
+                            .build())
+                    .getStatusesList()
+                    .forEach(status -> written.add(status.getOffset()));
+            await().atMost(PATIENCE)
+                    .until(() -> all.stream().allMatch(heard -> offsets(heard).size() >= written.size()));
+        }
+        streams.forEach(stream -> stream.onError(Status.CANCELLED.asException()));
+        all.forEach(heard -> assertEquals(written, offsets(heard)));
+    }
+
     private StreamObserver<SubscribeRequest> member(String topic, Collected<SubscribeResponse> heard) {
         StreamObserver<SubscribeRequest> member =
                 MessagingServiceGrpc.newStub(channel).subscribe(heard);

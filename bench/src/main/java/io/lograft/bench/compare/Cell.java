@@ -38,7 +38,10 @@ enum Cell {
     QUEUE_100("queue-100", Load.QUEUE, 100, 6),
     RSS("rss", Load.TAIL, 1_024, 6),
     TRANSACTIONS_1("transactions-1", Load.TRANSACTIONS, 100, 3, 1),
-    TRANSACTIONS_32("transactions-32", Load.TRANSACTIONS, 100, 3, 32);
+    TRANSACTIONS_32("transactions-32", Load.TRANSACTIONS, 100, 3, 32),
+    STOP("stop", Load.OUTAGE, 1_024, 3),
+    CRASH("crash", Load.OUTAGE, 1_024, 3),
+    STALLED_DISK("stalled-disk", Load.OUTAGE, 1_024, 1);
 
     /** The control, and the cells of the published table. */
     static final List<Cell> DEFAULT = List.of(
@@ -56,6 +59,7 @@ enum Cell {
             RSS);
 
     private static final double SLOW_PER_SECOND = 1_000;
+    private static final double OUTAGE_PER_SECOND = 2_000;
     private static final double TAIL_PER_SECOND = 20_000;
 
     /** What is done to a topic. */
@@ -83,7 +87,9 @@ enum Cell {
         /** As many records as it takes, from the callers of a stub or from one producer of a client library. */
         PUBLISH,
         /** Each producer commits one transaction after the other. */
-        TRANSACTIONS
+        TRANSACTIONS,
+        /** Two thousand records a second, while a node fails; see {@link Outage}. */
+        OUTAGE
     }
 
     private final String word;
@@ -125,6 +131,7 @@ enum Cell {
         return switch (this) {
             case CONTROL -> List.of(Competitor.LOGRAFT, Competitor.LOGRAFT);
             case PRODUCE_FSYNC -> List.of(Competitor.LOGRAFT, Competitor.KAFKA_FSYNC);
+            case STOP, CRASH, STALLED_DISK -> List.of(Competitor.LOGRAFT, Competitor.LOGRAFT_BASELINE);
             case PUBLISH, PUBLISH_STREAM, SUBSCRIBE, SUBSCRIBE_100, RECEIVE ->
                 List.of(Competitor.LOGRAFT_STUB, Competitor.LOGRAFT);
             default -> List.of(Competitor.LOGRAFT, Competitor.KAFKA);
@@ -137,7 +144,7 @@ enum Cell {
 
     ProducerSettings settings() {
         return switch (this) {
-            case PRODUCE_DEFAULTS, PUBLISH, PUBLISH_STREAM -> ProducerSettings.DEFAULTS;
+            case PRODUCE_DEFAULTS, PUBLISH, PUBLISH_STREAM, STOP, CRASH, STALLED_DISK -> ProducerSettings.DEFAULTS;
             case PRODUCE_DEFAULTS_64K, PRODUCE_FSYNC -> ProducerSettings.DEFAULTS_AND_64K;
             case PRODUCE_512K -> ProducerSettings.LARGE_BATCHES;
             case ZSTD_JSON -> ProducerSettings.ZSTD;
@@ -162,6 +169,7 @@ enum Cell {
     double perSecond() {
         return switch (load) {
             case PACED, END_TO_END, COLD_READ -> SLOW_PER_SECOND;
+            case OUTAGE -> OUTAGE_PER_SECOND;
             case TAIL, TAIL_3 -> TAIL_PER_SECOND;
             default -> SendLoop.UNLIMITED;
         };
@@ -174,12 +182,17 @@ enum Cell {
 
     /** Whether one topic and its clients last for a whole block. These loads write little, or nothing, and new clients are slow to start. */
     boolean keepsTopic() {
-        return load == Load.TRANSACTIONS || load == Load.QUEUE || load == Load.CATCH_UP;
+        return load == Load.TRANSACTIONS || load == Load.QUEUE || load == Load.CATCH_UP || load == Load.OUTAGE;
     }
 
     /** Retention is checked every 15 s. In short slices, one side would delete its segments while the other is measured. */
     int sliceFactor() {
         return this == RETENTION ? 6 : 1;
+    }
+
+    /** A block ends only after a multiple of this many pairs: an ABBA, or an outage of each node. */
+    int pairsPerRound() {
+        return load == Load.OUTAGE ? Contestant.REPLICAS : Schedule.ABBA;
     }
 
     /** Whether the records that it counts are written once each. */

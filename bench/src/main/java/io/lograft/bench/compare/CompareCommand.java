@@ -46,7 +46,9 @@ public final class CompareCommand extends ReportCommand {
                             + "kafka-serial (defaults, with the serial collector).")
     private List<Competitor> competitors = List.of();
 
-    @Option(names = "--pairs", description = "Pairs of slices in each start order, an even number.")
+    @Option(
+            names = "--pairs",
+            description = "Pairs of slices in each start order: an even number, or a multiple of three for an outage.")
     private int pairs = 16;
 
     @Option(names = "--seconds", description = "Seconds per slice.")
@@ -91,6 +93,9 @@ public final class CompareCommand extends ReportCommand {
                     cell.hasStubLoad() || competitors.stream().noneMatch(Competitor::usesStub),
                     "the cell " + cell + " has no load for a stub; choose from "
                             + Stream.of(Cell.values()).filter(Cell::hasStubLoad).toList());
+            require(
+                    cell.load() != Cell.Load.OUTAGE || Outage.COMPETITORS.containsAll(competitors),
+                    "the cell " + cell + " cannot run " + competitors + "; use only " + Outage.COMPETITORS);
         }
         if (fio) {
             DiskLimit.requireFio();
@@ -120,7 +125,8 @@ public final class CompareCommand extends ReportCommand {
     }
 
     Schedule schedule() {
-        require(pairs >= 2 && pairs % 2 == 0, "--pairs must be even and at least 2, was " + pairs);
+        boolean outages = cells.stream().allMatch(cell -> cell.load() == Cell.Load.OUTAGE);
+        require(pairs >= 2 && (outages || pairs % 2 == 0), "--pairs must be even and at least 2, was " + pairs);
         require(sliceSeconds >= 1, "--seconds must be at least 1, was " + sliceSeconds);
         require(warmUpSeconds >= 0, "--warm-up must be at least 0, was " + warmUpSeconds);
         require(limitMinutes >= 1, "--minutes must be at least 1, was " + limitMinutes);

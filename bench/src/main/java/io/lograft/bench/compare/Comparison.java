@@ -89,7 +89,7 @@ final class Comparison {
         }
         try (Trial subject = trial(contestants[0], contestants[1]);
                 Trial peer = trial(contestants[1], contestants[0])) {
-            Schedule schedule = setup.schedule().withLongerSlices(cell.sliceFactor());
+            Schedule schedule = setup.schedule().of(cell);
             Block block = new Block(index, cell, schedule, List.of(subject, peer), clock, text -> note(label + text));
             progress(label + "warming up");
             block.warmUp();

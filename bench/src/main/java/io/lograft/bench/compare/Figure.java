@@ -28,7 +28,8 @@ enum Figure {
     RSS("RSS MiB"),
     CREATION("creation s"),
     IDLE_CPU("idle CPU, cores"),
-    GAP("gap s");
+    GAP("gap s"),
+    PAUSE("longest pause ms");
 
     private final String title;
 

@@ -11,6 +11,7 @@ import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
+import io.lograft.testkit.cluster.NodeProcess;
 import io.lograft.testkit.tls.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,6 +73,16 @@ class LograftContestant implements Contestant {
                 .join();
     }
 
+    /** IDs count from 1. */
+    NodeProcess node(int id) {
+        return cluster.nodes().get(id - 1);
+    }
+
+    /** The ID of the node that leads the topic's first partition. */
+    int leader(String topic) {
+        return operator.admin().describeTopic(topic).join().partitions().get(0).leader();
+    }
+
     void restore(String topic) throws IOException, InterruptedException {
         cluster.restore(operator.admin(), topic);
     }
@@ -89,8 +100,11 @@ class LograftContestant implements Contestant {
 
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
-        return new LograftLoadProducer(
-                client.producer(config(ProducerSettings.IN_TURN, PATIENT_MS)), topic, partitions);
+        return producerInTurn(topic, partitions, ProducerSettings.IN_TURN);
+    }
+
+    LoadProducer producerInTurn(String topic, int partitions, ProducerSettings settings) {
+        return new LograftLoadProducer(client.producer(config(settings, PATIENT_MS)), topic, partitions);
     }
 
     @Override

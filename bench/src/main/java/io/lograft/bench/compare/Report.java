@@ -41,6 +41,9 @@ record Report(Cell cell, Side subject, Side peer, List<Summary> disk, List<Strin
             }
         }
         for (Side side : List.of(subject, peer)) {
+            if (side.busiestThreads().isEmpty()) {
+                continue;
+            }
             out.append('\n').append(header("threads of " + side.name(), "the busiest, CPU s/GiB", "all, on all nodes"));
             side.busiestThreads()
                     .forEach(pool -> out.append(row(

@@ -49,6 +49,9 @@ final class Trial implements AutoCloseable {
 
     Slice measure(long ms) throws IOException, InterruptedException {
         Workload workload = workloads.open(perSecond);
+        if (workload instanceof Outage outage) {
+            return outage.measure(slices.size(), ms);
+        }
         if (topicMs == 0) {
             workload.run(Math.min(LEAD_IN_MS, ms));
         }

@@ -69,6 +69,7 @@ final class Workloads {
                 }
                 case TRANSACTIONS -> Callers.transactions(newTopic(), cell, payload);
                 case PUBLISH -> publish(newTopic());
+                case OUTAGE -> new Outage(newTopic(), cell, payload);
             };
         }
         return open;

@@ -60,6 +60,18 @@ final class ScheduleTest {
     }
 
     @Test
+    void aBlockOfOutagesEndsOnlyAfterEachNodeHasFailedEquallyOften() {
+        Schedule outages = new Schedule(4, 2_000, 0, 900_000).of(Cell.CRASH);
+
+        assertEquals(
+                6,
+                IntStream.iterate(0, pairs -> pairs + 1)
+                        .filter(pairs -> !outages.continues(pairs, 0, 0))
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    @Test
     void theWarmUpIsRoundedUpToWholeTurnsThatArePartlyIdle() {
         assertEquals(1, new Schedule(2, 5_000, 0, 60_000).warmUpTurns());
         assertEquals(3, new Schedule(2, 5_000, 11_000, 60_000).warmUpTurns());

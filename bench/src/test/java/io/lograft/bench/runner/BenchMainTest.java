@@ -56,6 +56,7 @@ final class BenchMainTest {
                 "compare | --pairs 3 | --pairs must be even and at least 2, was 3",
                 "compare | --competitors lograft | --competitors needs at least two names",
                 "compare | --cell rss --competitors lograft-stub,lograft | the cell rss has no load for a stub",
+                "compare | --cell crash --competitors lograft,kafka | the cell crash cannot run [lograft, kafka]",
                 "scale | --kills 2 10 kafka | --kills 2 cannot run [kafka]",
                 "groups | commits 1 2 | this cell takes 4 numbers, but got 2",
                 "queues | failover --freeze 5 | --freeze does not apply",

@@ -3,11 +3,11 @@ package io.lograft.torture.cluster;
 import io.lograft.testkit.Await;
 import io.lograft.testkit.NotInTimeException;
 import io.lograft.testkit.cluster.NodeProcess;
+import io.lograft.testkit.cluster.TracedSyncs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +19,6 @@ import java.util.regex.Pattern;
  * place of the kernel, until the process ends. Linux. Used by one thread.
  */
 public final class FailingSyncs {
-    /** All that a JVM and Raft's log call to force a file. */
-    private static final String CALLS = "fsync,fdatasync,sync_file_range,msync";
-
-    private static final long ATTACH_LIMIT_MS = 10_000;
     private static final long END_LIMIT_MS = 10_000;
 
     /** {@code 4711 1734462210.123456 fdatasync(55</data/0.log>) = -1 EIO (Input/output error) (INJECTED)}. */
@@ -79,22 +75,7 @@ public final class FailingSyncs {
      */
     public static FailingSyncs of(NodeProcess node, List<Path> files, Path trace, Await await)
             throws IOException, NotInTimeException {
-        List<String> command = new ArrayList<>(List.of("strace", "-f", "-y", "-ttt", "-o", trace.toString()));
-        command.addAll(List.of("-e", "trace=" + CALLS, "-e", "inject=" + CALLS + ":error=EIO"));
-        for (Path file : files) {
-            command.addAll(List.of("-P", file.toString()));
-        }
-        command.addAll(List.of("-p", Long.toString(node.pid())));
-        Path messages = trace.resolveSibling(trace.getFileName() + ".err");
-        Process strace = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(messages.toFile())
-                .start();
-        await.until("strace holds the process", ATTACH_LIMIT_MS, () -> {
-            String said = Files.readString(messages);
-            return said.contains("attached") || !node.isAlive() ? null : said;
-        });
-        return new FailingSyncs(trace, strace);
+        return new FailingSyncs(trace, TracedSyncs.attach(node, "error=EIO", files, trace, await));
     }
 
     /** After the end of the process. */

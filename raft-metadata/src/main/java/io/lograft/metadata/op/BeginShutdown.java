@@ -38,7 +38,7 @@ public final class BeginShutdown {
                             "broker " + broker.id() + " is out of service and leads nothing; it can stop immediately"),
                     0));
         }
-        Leaving leaving = new Leaving(image, broker.id());
+        Leaving leaving = new Leaving(image, broker.id(), nowMs);
         PartitionEdits.forEachOn(image, broker.id(), leaving::visit);
         List<MetadataRecord> records = new ArrayList<>();
         if (!broker.shuttingDown()) {
@@ -54,9 +54,9 @@ public final class BeginShutdown {
         private final PartitionEdits edits = new PartitionEdits();
         private int leadershipsLeft;
 
-        Leaving(ClusterImage image, int broker) {
+        Leaving(ClusterImage image, int broker, long nowMs) {
             this.broker = broker;
-            brokers = Brokers.withShuttingDown(image, broker);
+            brokers = Brokers.withShuttingDown(image, broker).at(nowMs);
         }
 
         void visit(TopicImage topic, int index, PartitionImage partition) {

@@ -10,8 +10,16 @@ import io.lograft.metadata.image.ClusterImage;
  * @param changed id of the broker that the operation changes, -1 for none
  * @param fenced whether that broker is out of service afterwards
  * @param shuttingDown whether it is about to leave afterwards
+ * @param warmBeforeMs brokers that registered until then, in ms since 1970, are warm
  */
-record Brokers(ClusterImage image, int changed, boolean fenced, boolean shuttingDown) {
+record Brokers(ClusterImage image, int changed, boolean fenced, boolean shuttingDown, long warmBeforeMs) {
+    /** By then a JVM has compiled the code that it runs most. */
+    private static final long WARM_UP_MS = 60_000;
+
+    private Brokers(ClusterImage image, int changed, boolean fenced, boolean shuttingDown) {
+        this(image, changed, fenced, shuttingDown, Long.MAX_VALUE);
+    }
+
     /** As the image says. */
     static Brokers of(ClusterImage image) {
         return new Brokers(image, -1, false, false);
@@ -30,6 +38,17 @@ record Brokers(ClusterImage image, int changed, boolean fenced, boolean shutting
     /** With this broker in service, but about to leave. */
     static Brokers withShuttingDown(ClusterImage image, int broker) {
         return new Brokers(image, broker, false, true);
+    }
+
+    /** At this wall clock time. Without one, all brokers count as warm. */
+    Brokers at(long nowMs) {
+        return new Brokers(image, changed, fenced, shuttingDown, nowMs - WARM_UP_MS);
+    }
+
+    /** Has run for long enough to take over leaderships at full speed. */
+    boolean warm(int id) {
+        BrokerImage broker = image.broker(id);
+        return broker != null && broker.registeredAtMs() <= warmBeforeMs;
     }
 
     /** In service: a leader there may stay leader. */

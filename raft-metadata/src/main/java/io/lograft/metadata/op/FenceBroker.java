@@ -21,7 +21,7 @@ public final class FenceBroker {
         if (!registered.done() || broker.fenced()) {
             return Decision.noChange(registered);
         }
-        Brokers brokers = Brokers.withFenced(image, broker.id());
+        Brokers brokers = Brokers.withFenced(image, broker.id()).at(nowMs);
         PartitionEdits edits = new PartitionEdits();
         PartitionEdits.forEachOn(image, broker.id(), (topic, index, partition) -> {
             edits.add(

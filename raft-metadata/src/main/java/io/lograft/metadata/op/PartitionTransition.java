@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  *       known ELR (KIP-966); once it reaches its minimum, both are emptied, because the high watermark may pass them;
  *   <li>a leader stays while it is in the ISR, in service and without fault; else the first replica is elected that is
  *       active and without fault, from the ISR, else from the ELR (which makes it the whole ISR);
+ *   <li>when a broker is fenced or shuts down, a warm one is elected before one that has just started;
  *   <li>a drained broker is elected only where there is no other, and its leadership moves with the first change that brings
  *       one;
  *   <li>replicas that cut something at start are passed over, until all held ones are back and have cut something: then
@@ -377,18 +378,25 @@ final class PartitionTransition {
         return successor;
     }
 
-    /** The first of them in replica order that may be elected; a drained one only where there is no other. */
+    /** Among those of the best {@link #rank}, the first in replica order that may be elected. */
     private int successor(Collection<Integer> members) {
-        int drained = PartitionImage.NO_LEADER;
+        int best = PartitionImage.NO_LEADER;
         for (int candidate : replicas) {
-            if (members.contains(candidate) && electable(candidate)) {
-                if (!brokers.drained(candidate)) {
-                    return candidate;
-                }
-                drained = drained == PartitionImage.NO_LEADER ? candidate : drained;
+            if (members.contains(candidate)
+                    && electable(candidate)
+                    && (best == PartitionImage.NO_LEADER || rank(candidate) < rank(best))) {
+                best = candidate;
             }
         }
-        return drained;
+        return best;
+    }
+
+    /** Warm brokers come first, and drained ones last. */
+    private int rank(int broker) {
+        if (brokers.drained(broker)) {
+            return 2;
+        }
+        return brokers.warm(broker) ? 0 : 1;
     }
 
     private boolean staysLeader(int broker) {

@@ -59,6 +59,9 @@ final class LivenessClient {
     private Voter peer;
     private int lastController = -1;
 
+    /** How often the current attempt is repeated at once if its connection breaks. */
+    private int repeatsLeft;
+
     /** Of the last controller that announced itself or registered this broker. */
     private long followedEpoch;
 
@@ -202,6 +205,10 @@ final class LivenessClient {
     // -- finding the controller
 
     private void connect() {
+        connect(locator.current(), 0);
+    }
+
+    private void connect(Voter voter, int repeats) {
         if (state != State.IDLE) {
             return;
         }
@@ -210,7 +217,8 @@ final class LivenessClient {
             return;
         }
         state = State.REGISTERING;
-        peer = locator.current();
+        peer = voter;
+        repeatsLeft = repeats;
         Object mine = new Object();
         attempt = mine;
         link = net.open(peer.node(), Rpc.LIVENESS, new Handler(mine), loop);
@@ -222,11 +230,14 @@ final class LivenessClient {
         });
     }
 
-    /** The stream broke. The same peer again, at once: whether it refuses the connection says whether it is gone. */
+    /**
+     * The stream broke. The same peer again, at once, even if another channel has moved the locator on: whether it refuses the
+     * connection says whether it is gone. A dying process closes its sockets one by one, so that can take two attempts.
+     */
     private void lookAgain(String why) {
         LOG.info("The session with controller {} broke: {}.", peer.id(), why);
         disconnect();
-        connect();
+        connect(peer, 1);
     }
 
     /** This peer is of no use: on to another. */
@@ -296,6 +307,9 @@ final class LivenessClient {
                 awaitSuccessor();
             } else if (state == State.LIVE) {
                 lookAgain(cause.message());
+            } else if (state == State.REGISTERING && repeatsLeft > 0) {
+                disconnect();
+                connect(peer, repeatsLeft - 1);
             } else {
                 giveUp(-1, cause.message());
             }

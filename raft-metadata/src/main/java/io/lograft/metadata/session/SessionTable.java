@@ -27,6 +27,9 @@ final class SessionTable {
 
     static final long PROBE_INTERVAL_MS = 20;
 
+    /** A dying process closes its sockets one by one. A probe can still meet its old connection, and the next one its port. */
+    private static final int IMMEDIATE_PROBES = 2;
+
     private static final long IDLE_TICK_MS = 100;
     private static final int BACKOFF_FACTOR_MAX = 4;
 
@@ -95,6 +98,7 @@ final class SessionTable {
         boolean gone;
         boolean linked;
         boolean fencing;
+        int immediateProbes;
         long probeUntilMs;
         long nextProbeMs = Long.MAX_VALUE;
 
@@ -170,6 +174,7 @@ final class SessionTable {
             return List.of();
         }
         session.linked = false;
+        session.immediateProbes = IMMEDIATE_PROBES;
         return List.of(beginProbing(brokerId, session, nowMs + PROBE_WINDOW_MS));
     }
 
@@ -202,9 +207,14 @@ final class SessionTable {
                 session.earlierSilenceMs = 0;
                 session.nextProbeMs = Long.MAX_VALUE;
             }
-            case SILENT ->
+            case SILENT -> {
+                if (session.immediateProbes > 0) {
+                    session.immediateProbes--;
+                    return List.of(new Probe(brokerId, incarnation));
+                }
                 session.nextProbeMs =
                         nowMs + PROBE_INTERVAL_MS <= session.probeUntilMs ? nowMs + PROBE_INTERVAL_MS : Long.MAX_VALUE;
+            }
         }
         return List.of();
     }

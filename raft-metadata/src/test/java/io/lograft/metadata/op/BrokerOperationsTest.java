@@ -26,6 +26,7 @@ import io.lograft.proto.v1.UnregisterBrokerRequest;
 import io.lograft.proto.v1.UnregisterBrokerResponse;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Registering, fencing, unfencing, leaving, and producer ids. */
@@ -248,6 +249,34 @@ class BrokerOperationsTest {
                 cluster.run(BeginShutdown::decide, cluster.current(1)).outcome().code());
         cluster.start(1);
         assertTrue(cluster.image().broker(1).active());
+    }
+
+    /** Broker 1 leaves at that time, and broker 2 has restarted 100 s after the others; returns the leaders. */
+    private static <R> List<Integer> leadersAfter(Operation<BrokerRequest, R> leaving, long nowMs) {
+        TestCluster cluster = TestCluster.ofBrokers(3);
+        Register restarted = cluster.registration(2, "").toBuilder()
+                .setIncarnation(TestCluster.bytes16(2, 99))
+                .build();
+        cluster.apply(RegisterBroker.decide(cluster.image(), new RegisterBroker.Request(restarted, false), 100_000)
+                .records());
+        cluster.unfence(2);
+        cluster.createTopic("t", 6, 3);
+        List<Integer> moving = IntStream.range(0, 6)
+                .filter(index -> cluster.image().topic("t").partition(index).leader() == 1)
+                .boxed()
+                .toList();
+        cluster.apply(leaving.decide(cluster.image(), cluster.current(1), nowMs).records());
+        return moving.stream()
+                .map(index -> cluster.image().topic("t").partition(index).leader())
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void leadershipsAvoidABrokerForAMinuteAfterItsStart() {
+        assertEquals(List.of(3, 3), leadersAfter(BeginShutdown::decide, 159_000));
+        assertEquals(List.of(3, 3), leadersAfter(FenceBroker::decide, 159_000));
+        assertEquals(List.of(2, 3), leadersAfter(BeginShutdown::decide, 160_000));
     }
 
     @Test

@@ -28,6 +28,21 @@ final class KilledControllerTest {
     }
 
     @Test
+    void aBrokerFindsItGoneWithoutAPauseEvenIfItsMetadataStreamBrokeFirst() {
+        SimCluster cluster = SimCluster.ofThree(8);
+        cluster.awaitAllInService();
+        SimMember killed = cluster.active();
+        SimMember broker = cluster.bystander();
+        broker.livenessLoop.pause();
+        killed.node.kill();
+        cluster.runFor(5);
+
+        broker.livenessLoop.resume();
+
+        cluster.await("the refused connection", () -> broker.events.contains("gone " + killed.id), 2);
+    }
+
+    @Test
     void aFalseAlarmDoesNotFenceAControllerThatLives() {
         SimCluster cluster = SimCluster.ofThree(4);
         cluster.awaitAllInService();

@@ -68,10 +68,12 @@ class SessionTableTest {
     }
 
     @Test
-    void aSilentPeerIsProbedAgainFor200MsAndThenLeftToTheTimeout() {
+    void aSilentPeerIsProbedAgainAtOnceThenFor200MsAndThenLeftToTheTimeout() {
         Contact contact = open(1);
         ticksUntil(500);
         table.broken(1, contact, now);
+        assertEquals(List.of(new Probe(1, "process-1")), probed(1, Finding.SILENT));
+        assertEquals(List.of(new Probe(1, "process-1")), probed(1, Finding.SILENT));
         int probes = 1;
         for (long end = now + 400; now < end; ) {
             assertEquals(List.of(), probed(1, Finding.SILENT));

@@ -2,9 +2,9 @@ package io.lograft.server.rehearsal;
 
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class HeapDisk implements Disk {
     public DiskFile openForRead(Path file) throws IOException {
         HeapFile found = files.get(file);
         if (found == null) {
-            throw new FileNotFoundException(file.toString());
+            throw new NoSuchFileException(file.toString());
         }
         return found;
     }

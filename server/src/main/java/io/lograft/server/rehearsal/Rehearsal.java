@@ -47,6 +47,7 @@ import org.apache.logging.log4j.ThreadContext;
 public final class Rehearsal {
     private static final Logger LOG = LogManager.getLogger(Rehearsal.class);
     private static final long LIMIT_MS = 30_000;
+    private static final long PRODUCER_ID = 1;
     private static final int RETRY_MS = 10;
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final String NAME = "rehearsal";
@@ -60,6 +61,7 @@ public final class Rehearsal {
     private GroupMembership membership;
     private boolean committed;
     private int failed;
+    private int sequence;
     private Runnable awaited;
 
     /** Begins, and ends by itself: with true, or false if it did not come to its end. */
@@ -97,14 +99,13 @@ public final class Rehearsal {
         scenes.add(this::append);
         scenes.add(this::joinGroup);
         scenes.add(this::fail);
-        scenes.add(this::append);
         scenes.add(this::comeBack);
         scenes.add(this::append);
         scenes.add(this::leave);
         scenes.add(this::append);
         scenes.add(this::read);
         scenes.add(this::loadKafkaApis);
-        scenes.add(() -> end(true));
+        scenes.add(() -> end(hasTruncated()));
         next();
     }
 
@@ -121,12 +122,17 @@ public final class Rehearsal {
     }
 
     private void append() {
+        append(leader(), partition().leaderEpoch());
+    }
+
+    private void append(NodeDataPlane leader, int leaderEpoch) {
         BatchBuilder batch = new BatchBuilder(128, 128);
         batch.tryAppend(loop.clock().wallMs(), null, new byte[] {1}, List.of());
-        ByteBuffer built = batch.build(-1, (short) -1, -1);
-        leader().produce(PARTITION, partition().leaderEpoch(), Acks.ALL, LIMIT_MS, built, new ProduceReply() {
+        ByteBuffer built = batch.build(PRODUCER_ID, (short) 0, sequence);
+        leader.produce(PARTITION, leaderEpoch, Acks.ALL, LIMIT_MS, built, new ProduceReply() {
             @Override
             public void onAppended(long baseOffset) {
+                sequence++;
                 next();
             }
 
@@ -182,10 +188,13 @@ public final class Rehearsal {
         });
     }
 
+    /** The leader has a batch that nobody else gets. So the producer retries it, and the former leader truncates its log. */
     private void fail() {
         failed = partition().leader();
+        NodeDataPlane former = leader();
+        int formerEpoch = partition().leaderEpoch();
         cluster.decide(FenceBroker::decide, cluster.registered(failed));
-        next();
+        append(former, formerEpoch);
     }
 
     private void comeBack() {
@@ -231,6 +240,10 @@ public final class Rehearsal {
                 .routes()
                 .apis();
         next();
+    }
+
+    private boolean hasTruncated() {
+        return cluster.broker(failed).metrics().truncations() > 0;
     }
 
     private void end(boolean whole) {

@@ -99,7 +99,9 @@ goto run
 set "heap=-Xms112m -Xmx256m -Xmn96m -XX:SurvivorRatio=3"
 if not "%lograft_size%"=="small" set "heap=%node_heap%"
 if not "%lograft_size%"=="small" set "collector=-XX:MaxGCPauseMillis=50"
-set options=-Djdk.nio.maxCachedBufferSize=1048576
+set options=-XX:InitialRAMPercentage=0.25
+set options=%options% -XX:G1PeriodicGCInterval=60000
+set options=%options% -Djdk.nio.maxCachedBufferSize=1048576
 set options=%options% -XX:+ExitOnOutOfMemoryError
 set options=%options% -XX:+PerfDisableSharedMem
 set options=%options% -XX:MaxInlineLevel=9

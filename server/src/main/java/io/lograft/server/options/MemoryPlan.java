@@ -28,7 +28,6 @@ public final class MemoryPlan {
 
     private static final List<MemoryShare> SHARES = Stream.concat(
                     Stream.of(
-                            // The collector copies what the tail cache holds, so a larger one lengthens pauses.
                             new MemoryShare(ReplicationOptions.TAIL_CACHE, 28, 4, 64, 1, 0),
                             new MemoryShare(ReplicationOptions.COMPACTION_MEMORY, 16, 1, 512, 1, 0),
                             new MemoryShare(LimitOptions.IN_FLIGHT_BYTES_MAX, 10, 4, 1_024, 1, 0),
@@ -67,7 +66,10 @@ public final class MemoryPlan {
         long memory = share.directCopies() > 0
                 ? Math.min(machine.sizingBytes(), machine.directBytes())
                 : machine.sizingBytes();
-        long mib = Math.min(share.maxMib(), memory / MIB / share.divisor()) * percent / 100;
+        // The collector copies what the tail cache holds, so a larger one lengthens pauses unless more threads share
+        // that work.
+        int scale = share.option().equals(ReplicationOptions.TAIL_CACHE) ? Math.max(1, machine.processors() / 4) : 1;
+        long mib = Math.min((long) share.maxMib() * scale, memory / MIB / share.divisor()) * percent / 100;
         return Math.max(share.minMib(), mib) * MIB;
     }
 

@@ -41,8 +41,8 @@ public final class ReplicationOptions {
             "tail.cache.bytes",
             4 << 20,
             64L << 30,
-            "Cache for the newest records of all partitions, used by followers and consumers. Records "
-                    + "stay cached for at most one second per 8 MiB, and a partition without consumers drops committed ones at its next append.");
+            "Cache for the newest records of all partitions, used by followers and consumers. The upper limit of its default applies to every four processors. Records "
+                    + "stay cached for at most one second, or one per 32 MiB in a larger cache, and a partition without consumers drops committed ones at its next append.");
     public static final Option<Long> DISK_RESERVE = fixed(
             "disk.reserve.bytes",
             OptionTypes.bytes(0, 1L << 40),

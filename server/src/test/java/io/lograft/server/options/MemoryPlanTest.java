@@ -16,7 +16,9 @@ class MemoryPlanTest {
     void aLargeServerGetsLargePoolsAndManyThreads() throws OptionsException {
         NodeOptions options = read(machine(8_192, 64));
 
-        assertEquals(64 * MIB, options.get(ReplicationOptions.TAIL_CACHE));
+        assertEquals(292 * MIB, options.get(ReplicationOptions.TAIL_CACHE));
+        assertEquals(128 * MIB, read(machine(8_192, 8)).get(ReplicationOptions.TAIL_CACHE));
+        assertEquals(64 * MIB, read(machine(8_192, 2)).get(ReplicationOptions.TAIL_CACHE));
         assertEquals(512 * MIB, options.get(LimitOptions.RESPONSE_BYTES_MAX));
         assertEquals(32, options.dataLoops());
         assertEquals(32, options.machine().coldReaders());

@@ -18,13 +18,13 @@ public final class TailShard {
     private static final int SPARE_ELEMENTS = 1024;
 
     /**
-     * A batch is kept for one to two of these for each 8 MiB of the budget, if others are appended. Whoever reads the tail
+     * A batch is kept for one to two of these for each 32 MiB of the budget, if others are appended. Whoever reads the tail
      * needs it within milliseconds; what stays longer is copied at each collection of the young generation, and every
      * record that is written meanwhile waits for that. Who gives the cache more wants it to hold more.
      */
     private static final long STRETCH_NS = 500_000_000;
 
-    private static final long BYTES_FOR_A_STRETCH = 8 << 20;
+    private static final long BYTES_FOR_A_STRETCH = 32 << 20;
 
     private final TailCache cache;
     private final EventLoop loop;

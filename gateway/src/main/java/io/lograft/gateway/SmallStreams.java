@@ -2,6 +2,7 @@ package io.lograft.gateway;
 
 import io.lograft.base.Clock;
 import io.lograft.base.Rng;
+import io.lograft.base.TopicId;
 import io.lograft.client.core.PartitionView;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.TopicView;
@@ -10,6 +11,7 @@ import io.lograft.proto.v1.PublishRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /** The producer in whose batches the small publish streams of one identity meet. Owned by their loop. */
@@ -27,12 +29,17 @@ final class SmallStreams {
     /** How long records go to one partition. The producer would stay there until a batch's worth has come, which can take minutes. */
     private static final long TURN_MS = 20;
 
+    /** A partition gets no further turns while it has a request of this age, so that it holds up few streams. */
+    private static final long STUCK_MS = 2 * TURN_MS;
+
+    private record Sent(TopicId topic, int partition, long atMs) {}
+
     private final ProducerCore producer;
     private final Clock clock;
     private final Rng rng;
 
-    /** When each undecided request was sent, the oldest first. */
-    private final Map<Statuses, Long> sentMs = new LinkedHashMap<>();
+    /** The undecided requests, the oldest first. */
+    private final Map<Statuses, Sent> sent = new LinkedHashMap<>();
 
     private int turn;
     private long turnEndMs = Long.MIN_VALUE;
@@ -58,18 +65,19 @@ final class SmallStreams {
     }
 
     boolean isLate() {
-        return !sentMs.isEmpty()
-                && clock.monotonicMs() - sentMs.values().iterator().next() >= LATE_MS;
+        return !sent.isEmpty()
+                && clock.monotonicMs() - sent.values().iterator().next().atMs() >= LATE_MS;
     }
 
     /** The caller calls {@link #onDecided} when all statuses are. */
     void send(List<PublishRecord> records, TopicView topic, Statuses statuses) {
-        sentMs.put(statuses, clock.monotonicMs());
-        new RecordSender(producer, topic, clock, partition(topic)).send(records, statuses);
+        int partition = partition(topic);
+        sent.put(statuses, new Sent(topic.id(), partition, clock.monotonicMs()));
+        new RecordSender(producer, topic, clock, partition).send(records, statuses);
     }
 
     void onDecided(Statuses statuses) {
-        sentMs.remove(statuses);
+        sent.remove(statuses);
     }
 
     void close() {
@@ -82,14 +90,29 @@ final class SmallStreams {
             turn = rng.nextInt(Integer.MAX_VALUE);
             turnEndMs = nowMs + TURN_MS;
         }
-        List<PartitionView> partitions = topic.partitions();
-        int first = turn % partitions.size();
+        return choose(topic.partitions(), turn % topic.partitions().size(), index -> isStuck(topic.id(), index, nowMs));
+    }
+
+    private boolean isStuck(TopicId topic, int partition, long nowMs) {
+        return sent.values().stream()
+                .takeWhile(request -> nowMs - request.atMs() >= STUCK_MS)
+                .anyMatch(request ->
+                        request.partition() == partition && request.topic().equals(topic));
+    }
+
+    /** From {@code first} on, a partition that takes writes, and preferably one that is not stuck. */
+    static int choose(List<PartitionView> partitions, int first, IntPredicate stuck) {
+        int fallback = -1;
         for (int i = 0; i < partitions.size(); i++) {
-            int candidate = (first + i) % partitions.size();
-            if (partitions.get(candidate).hasLeader()) {
-                return candidate;
+            PartitionView candidate = partitions.get((first + i) % partitions.size());
+            // Only a partition below its minimum ISR has eligible leader replicas.
+            if (candidate.hasLeader() && candidate.elr().isEmpty()) {
+                if (!stuck.test(candidate.partition())) {
+                    return candidate.partition();
+                }
+                fallback = fallback < 0 ? candidate.partition() : fallback;
             }
         }
-        return first;
+        return fallback < 0 ? first : fallback;
     }
 }

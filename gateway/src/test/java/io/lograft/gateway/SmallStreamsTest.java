@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
+import io.lograft.client.core.PartitionView;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.DeliveryDelay;
 import io.lograft.proto.batch.RecordBatch;
@@ -51,6 +52,19 @@ class SmallStreamsTest {
             bench.settle();
         }
         assertTrue(partitions().allMatch(partition -> partition.end() > 0));
+    }
+
+    @Test
+    void partitionsThatCannotTakeWritesAreSkipped() {
+        List<Integer> all = List.of(1, 2, 3);
+        List<PartitionView> partitions = List.of(
+                new PartitionView(0, PartitionView.NO_LEADER, 1, 1, all, List.of(), List.of()),
+                new PartitionView(1, 1, 1, 1, all, List.of(1), List.of(2)),
+                new PartitionView(2, 1, 1, 1, all, all, List.of()),
+                new PartitionView(3, 1, 1, 1, all, all, List.of()));
+        assertEquals(2, SmallStreams.choose(partitions, 0, partition -> false));
+        assertEquals(3, SmallStreams.choose(partitions, 0, partition -> partition == 2));
+        assertEquals(2, SmallStreams.choose(partitions, 0, partition -> true));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ final class DirectFrames {
 
     private final ByteBufAllocator allocator;
     private final Function<List<ByteBuf>, ChannelFuture> socket;
+    private final Consumer<Runnable> whenFlushed;
     private final Runnable onDrained;
 
     /** Null once it has succeeded. */
@@ -29,11 +31,17 @@ final class DirectFrames {
 
     /**
      * @param socket queues the buffers in order, and releases them
+     * @param whenFlushed runs a task once the socket holds nothing that was queued before
      * @param onDrained called when the socket has taken every response
      */
-    DirectFrames(ByteBufAllocator allocator, Function<List<ByteBuf>, ChannelFuture> socket, Runnable onDrained) {
+    DirectFrames(
+            ByteBufAllocator allocator,
+            Function<List<ByteBuf>, ChannelFuture> socket,
+            Consumer<Runnable> whenFlushed,
+            Runnable onDrained) {
         this.allocator = allocator;
         this.socket = socket;
+        this.whenFlushed = whenFlushed;
         this.onDrained = onDrained;
     }
 
@@ -52,7 +60,7 @@ final class DirectFrames {
         });
     }
 
-    /** After a failed write, the first frames of a buffer may still wait for the socket, so the buffer must never be reused. */
+    /** After a failed write, the first frames of a buffer may still wait for the socket. */
     void afterSent(Runnable task) {
         if (lastWrite == null) {
             task.run();
@@ -60,6 +68,8 @@ final class DirectFrames {
             lastWrite.addListener(done -> {
                 if (done.isSuccess()) {
                     task.run();
+                } else {
+                    whenFlushed.accept(task);
                 }
             });
         }

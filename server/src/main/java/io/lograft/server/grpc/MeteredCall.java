@@ -56,7 +56,11 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> implement
         this.pools = pools;
         this.requests = new RequestFlow(stream, pools.requests(), messageBytesMax, () -> call.request(1));
         this.responses = new ResponseFlow(stream, pools.responses());
-        this.frames = new DirectFrames(stream.allocator(), stream::write, () -> onFramesDrained.run());
+        this.frames = new DirectFrames(
+                stream.allocator(),
+                stream::write,
+                task -> stream.loop().execute(() -> stream.whenFlushed(task)),
+                () -> onFramesDrained.run());
         // With this threshold gRPC's onReady means that the socket has taken everything.
         call.setOnReadyThreshold(1);
     }

@@ -21,6 +21,7 @@ class DirectFramesTest {
     private final List<ByteBuf> queued = new ArrayList<>();
     private final List<ChannelPromise> writes = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
+    private final List<Runnable> untilFlushed = new ArrayList<>();
     private final DirectFrames frames = new DirectFrames(
             allocator,
             buffers -> {
@@ -28,6 +29,7 @@ class DirectFramesTest {
                 writes.add(channel.newPromise());
                 return writes.get(writes.size() - 1);
             },
+            untilFlushed::add,
             () -> events.add("drained"));
 
     @Test
@@ -42,7 +44,7 @@ class DirectFramesTest {
     }
 
     @Test
-    void aBufferIsFreeOnceItsWriteHasSucceededAndNeverAfterAFailure() {
+    void aBufferIsFreeOnceItsWriteHasSucceededOrAfterAFailureOnceTheSocketIsFlushed() {
         for (String name : List.of("first", "second", "third")) {
             frames.write(List.of(ByteBuffer.allocateDirect(10)));
             frames.afterSent(() -> events.add(name));
@@ -53,6 +55,8 @@ class DirectFramesTest {
         assertEquals(List.of("first"), events);
         writes.get(2).setSuccess();
         assertEquals(List.of("first", "drained", "third"), events);
+        untilFlushed.forEach(Runnable::run);
+        assertEquals(List.of("first", "drained", "third", "second"), events);
         assertEquals(45, takeBytes().length);
     }
 

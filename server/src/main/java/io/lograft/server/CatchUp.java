@@ -1,9 +1,12 @@
 package io.lograft.server;
 
+import io.lograft.base.TopicIdPartition;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Whether a broker's replicas have been in sync since it started: not before may another node be stopped. What falls behind
@@ -12,6 +15,9 @@ import java.util.Optional;
 final class CatchUp {
     private final int brokerId;
     private boolean done;
+
+    /** The partitions in which the broker has been in sync. A slow broker may never be in all of them at once. */
+    private final Set<TopicIdPartition> joined = new HashSet<>();
 
     CatchUp(int brokerId) {
         this.brokerId = brokerId;
@@ -25,6 +31,9 @@ final class CatchUp {
     Optional<String> obstacle(ClusterImage image) {
         int behind = done ? 0 : behind(image);
         done = behind == 0;
+        if (done) {
+            joined.clear();
+        }
         return done
                 ? Optional.empty()
                 : Optional.of("replicas of " + behind + " partitions are not in sync again since the start");
@@ -33,8 +42,13 @@ final class CatchUp {
     private int behind(ClusterImage image) {
         int count = 0;
         for (TopicImage topic : image.topics()) {
-            for (PartitionImage partition : topic.partitions()) {
-                count += isBehind(partition) ? 1 : 0;
+            for (int index = 0; index < topic.partitions().size(); index++) {
+                PartitionImage partition = topic.partitions().get(index);
+                TopicIdPartition id = new TopicIdPartition(topic.id(), index);
+                if (partition.isr().contains(brokerId)) {
+                    joined.add(id);
+                }
+                count += isBehind(partition) && !joined.contains(id) ? 1 : 0;
             }
         }
         return count;

@@ -51,6 +51,14 @@ final class CatchUpTest {
     }
 
     @Test
+    void aPartitionThatHasBeenInSyncDoesNotCountWhileOthersCatchUp() {
+        images.step(TestImages.leader(ORDERS, 0, 1, 1, 2));
+        assertBehind(1);
+        images.step(TestImages.leader(ORDERS, 1, 1, 1, 2));
+        assertBehind(1);
+    }
+
+    @Test
     void nobodyWaitsForAPartitionWithoutALeader() {
         images.step(TestImages.leader(ORDERS, 0, NO_LEADER, 1));
         assertCaughtUp();

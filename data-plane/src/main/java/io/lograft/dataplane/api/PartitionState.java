@@ -22,6 +22,7 @@ import java.util.List;
  * @param minInsyncReplicas effective value: min(configured, number of replicas)
  * @param config the topic's settings
  * @param mirroring what a cluster link means for it
+ * @param reassigning a reassignment is in progress, which needs all of its target replicas in the ISR at once
  */
 public record PartitionState(
         TopicIdPartition id,
@@ -37,8 +38,9 @@ public record PartitionState(
         boolean recovering,
         int minInsyncReplicas,
         LogConfig config,
-        Mirroring mirroring) {
-    /** Of a partition without a link. */
+        Mirroring mirroring,
+        boolean reassigning) {
+    /** Of a partition without a link or a reassignment. */
     public PartitionState(
             TopicIdPartition id,
             String topic,
@@ -67,6 +69,7 @@ public record PartitionState(
                 recovering,
                 minInsyncReplicas,
                 config,
-                Mirroring.NONE);
+                Mirroring.NONE,
+                false);
     }
 }

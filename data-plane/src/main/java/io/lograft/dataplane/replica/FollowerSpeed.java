@@ -31,6 +31,7 @@ final class FollowerSpeed {
     /** An offset that the others have confirmed, and this follower has not. */
     private long owedOffset = NONE;
 
+    private long owedSinceMs;
     private long dueMs = Long.MAX_VALUE;
     private boolean extended;
     private boolean slow;
@@ -53,6 +54,7 @@ final class FollowerSpeed {
         }
         if (owedOffset == NONE && positionOffset < confirmedOffset) {
             owedOffset = confirmedOffset;
+            owedSinceMs = nowMs;
             dueMs = nowMs + (positionOffset > 0 ? limitMs : FIRST_WRITE_FACTOR * limitMs);
         }
     }
@@ -92,7 +94,8 @@ final class FollowerSpeed {
         if (slow) {
             stalled = true;
             dueMs = Long.MAX_VALUE;
-        } else if (busy) {
+        } else if (busy && nowMs - owedSinceMs < STALL_FACTOR * limitMs) {
+            // Not for ever: the progress may be that of the follower's other disks.
             dueMs = nowMs + limitMs;
         } else if (leaderPaused && !extended) {
             // Only once: a loop that is always late must still remove a slow follower.
@@ -136,6 +139,11 @@ final class FollowerSpeed {
             onProbation = false;
             readmittedMs = nowMs;
         }
+    }
+
+    /** Whether it was removed for being slow, and has not rejoined. */
+    boolean wasRemoved() {
+        return onProbation;
     }
 
     /** Whether it was removed for being slow, and has not kept up for a whole probation since. */

@@ -129,7 +129,7 @@ final class LeaderFollowers {
 
     boolean advanceHighWatermark() {
         long now = context.nowMs();
-        slow.onPositions(log.positionOffset(), state.minInsyncReplicas(), now);
+        slow.onPositions(log.positionOffset(), state, now);
         return highWatermark.advance(
                 log.positionOffset(),
                 others.values(),
@@ -337,7 +337,7 @@ final class LeaderFollowers {
                 wanted.add(other.brokerId());
             }
         }
-        slow.removeFrom(wanted, state.minInsyncReplicas(), now);
+        slow.removeFrom(wanted, state, now);
         return wanted;
     }
 
@@ -523,7 +523,8 @@ final class LeaderFollowers {
 
         @Override
         public boolean isInSync() {
-            return isr.committed().contains(replica.brokerId());
+            return isr.committed().contains(replica.brokerId())
+                    || (replica.speed().wasRemoved() && context.nowMs() < leaveDeadlineMs(replica));
         }
 
         @Override

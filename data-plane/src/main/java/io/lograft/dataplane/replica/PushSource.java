@@ -10,7 +10,7 @@ public interface PushSource {
     /** The leader's high watermark. */
     long highWatermark();
 
-    /** Whether the replica is in the committed ISR. */
+    /** Whether the replica is in the committed ISR, or has left it only for being slow and does not lag yet. No rate limit applies then. */
     boolean isInSync();
 
     /** Whether the replica gets only bounds, because its disk is full. */

@@ -1,6 +1,8 @@
 package io.lograft.dataplane.replica;
 
 import io.lograft.base.Timer;
+import io.lograft.dataplane.api.BrokerPeer;
+import io.lograft.dataplane.api.PartitionState;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -37,8 +39,8 @@ final class SlowFollowers {
     }
 
     /** The leader's or a follower's position may have moved. */
-    void onPositions(long leaderPosition, int minInsyncReplicas, long nowMs) {
-        int kept = Math.max(REPLICAS_KEPT_MIN, minInsyncReplicas);
+    void onPositions(long leaderPosition, PartitionState state, long nowMs) {
+        int kept = kept(state);
         if (limitMs == 0 || followers.size() < kept) {
             return;
         }
@@ -52,12 +54,12 @@ final class SlowFollowers {
     }
 
     /** Removes from the wanted ISR the slow members and the candidates on probation that it can do without. */
-    void removeFrom(List<Integer> wanted, int minInsyncReplicas, long nowMs) {
-        int kept = Math.max(REPLICAS_KEPT_MIN, minInsyncReplicas);
+    void removeFrom(List<Integer> wanted, PartitionState state, long nowMs) {
+        int kept = kept(state);
         int fastMembers = 1;
         int reliableMembers = 1;
         for (ReplicaProgress follower : followers) {
-            if (isMember(follower) && wanted.contains(follower.brokerId())) {
+            if (isMember(follower) && wanted.contains(follower.brokerId()) && isStaying(follower)) {
                 fastMembers += follower.speed().isSlow() ? 0 : 1;
                 reliableMembers += follower.speed().isReliable(nowMs) ? 1 : 0;
             }
@@ -66,7 +68,7 @@ final class SlowFollowers {
             FollowerSpeed speed = follower.speed();
             boolean unwanted = isMember(follower) ? speed.isSlow() : speed.isOnProbation(nowMs);
             boolean needed = (speed.isStalled() ? fastMembers : reliableMembers) < kept;
-            if (unwanted && !needed && wanted.remove((Integer) follower.brokerId())) {
+            if (unwanted && !needed && !state.reassigning() && wanted.remove((Integer) follower.brokerId())) {
                 follower.noteJoinable(false, nowMs);
                 speed.onRemoved(nowMs);
             } else if (isMember(follower) && !isr.isInFlight()) {
@@ -90,6 +92,16 @@ final class SlowFollowers {
         if (timer != null) {
             timer.cancel();
         }
+    }
+
+    private static int kept(PartitionState state) {
+        return Math.max(REPLICAS_KEPT_MIN, state.minInsyncReplicas());
+    }
+
+    /** A broker that is shutting down is about to leave the ISR. */
+    private boolean isStaying(ReplicaProgress follower) {
+        BrokerPeer peer = context.peer(follower.brokerId());
+        return peer != null && peer.eligible();
     }
 
     private boolean isMember(ReplicaProgress follower) {

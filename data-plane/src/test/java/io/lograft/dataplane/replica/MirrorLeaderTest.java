@@ -35,7 +35,8 @@ class MirrorLeaderTest {
                 false,
                 1,
                 null,
-                new Mirroring(Mirroring.Mode.NONE, 0, 0, 1_000));
+                new Mirroring(Mirroring.Mode.NONE, 0, 0, 1_000),
+                false);
         BatchBuilder batch = new BatchBuilder(128, 128);
         batch.tryAppend(1, null, new byte[1], List.of());
         AtomicReference<ErrorCode> refusal = new AtomicReference<>(ErrorCode.NONE);

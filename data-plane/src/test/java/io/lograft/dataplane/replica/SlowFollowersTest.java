@@ -1,15 +1,19 @@
 package io.lograft.dataplane.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.Address;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.replica.LeaderFollowersTest.Answers;
 import io.lograft.dataplane.replica.LeaderFollowersTest.Proposals;
@@ -32,6 +36,7 @@ class SlowFollowersTest {
     private final Proposals proposals = new Proposals();
     private final HighWatermark highWatermark = new HighWatermark(0);
     private final Map<Integer, Answers> links = new HashMap<>();
+    private ReplicaContext context;
     private LeaderFollowers followers;
     private List<Integer> isr = ALL;
     private int accepted;
@@ -85,11 +90,59 @@ class SlowFollowersTest {
         lead(ALL, 2, 100);
         links.get(SLOW).busy = true;
         write(FAST);
-        run(1_000);
+        run(500);
         assertEquals(ALL, isr);
         links.get(SLOW).busy = false;
         run(110);
         assertEquals(WITHOUT_SLOW, isr);
+    }
+
+    @Test
+    void progressOnAnotherDiskExcusesAFollowerForOnlyASecond() {
+        lead(ALL, 2, 100);
+        links.get(SLOW).busy = true;
+        write(FAST);
+        run(1_110);
+        assertEquals(WITHOUT_SLOW, isr);
+    }
+
+    @Test
+    void aRemovedFollowerIsNotThrottledUntilItLags() {
+        lead(ALL, 2, 100);
+        write(FAST);
+        run(5_000);
+        assertEquals(WITHOUT_SLOW, isr);
+        assertTrue(links.get(SLOW).source.isInSync());
+        run(5_100);
+        assertFalse(links.get(SLOW).source.isInSync());
+    }
+
+    @Test
+    void aReassignmentGetsItsSlowReplicasIntoTheIsr() {
+        putOnProbation();
+        onLoop(() -> followers.onMetadata(state(ALL, 2, true)));
+        write(FAST);
+        run(2_000);
+        assertEquals(List.of(WITHOUT_SLOW, ALL), proposals.proposed);
+    }
+
+    @Test
+    void aFollowerOnProbationJoinsBeforeTheOtherOneHasShutDown() {
+        putOnProbation();
+        BrokerPeer fast = LeaderFollowersTest.peer(FAST);
+        context.setPeers(Map.of(
+                SLOW,
+                LeaderFollowersTest.peer(SLOW),
+                FAST,
+                new BrokerPeer(
+                        FAST,
+                        fast.brokerEpoch(),
+                        new Address("fast", 1),
+                        new Address("fast", 1),
+                        fast.directories(),
+                        false)));
+        onLoop(followers::evaluate);
+        assertEquals(ALL, isr);
     }
 
     @Test
@@ -151,6 +204,33 @@ class SlowFollowersTest {
         assertEquals(List.of(WITHOUT_SLOW, ALL), proposals.proposed);
     }
 
+    private void putOnProbation() {
+        lead(ALL, 2, 100);
+        write(FAST);
+        run(110);
+        confirm(SLOW);
+        assertEquals(WITHOUT_SLOW, isr);
+    }
+
+    private PartitionState state(List<Integer> replicas, int minInsyncReplicas, boolean reassigning) {
+        return new PartitionState(
+                ID,
+                "t",
+                LEADER,
+                0,
+                accepted,
+                0,
+                replicas,
+                isr,
+                List.of(),
+                false,
+                false,
+                minInsyncReplicas,
+                LeaderFollowersTest.CONFIG,
+                Mirroring.NONE,
+                reassigning);
+    }
+
     /** Stalls the follower once, and returns how long it then stays out, in multiples of the limit. */
     private long probation() {
         write(FAST);
@@ -167,23 +247,10 @@ class SlowFollowersTest {
     private void lead(List<Integer> replicas, int minInsyncReplicas, long slowMs) {
         isr = replicas;
         DataPlaneOptions options = DataPlaneOptions.of(LEADER).withFollowerLimits(10_000, slowMs);
-        ReplicaContext context = new ReplicaContext(
+        context = new ReplicaContext(
                 options, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters(), new LargePushes());
         context.setPeers(Map.of(FAST, LeaderFollowersTest.peer(FAST), SLOW, LeaderFollowersTest.peer(SLOW)));
-        PartitionState state = new PartitionState(
-                ID,
-                "t",
-                LEADER,
-                0,
-                0,
-                0,
-                replicas,
-                replicas,
-                List.of(),
-                false,
-                false,
-                minInsyncReplicas,
-                LeaderFollowersTest.CONFIG);
+        PartitionState state = state(replicas, minInsyncReplicas, false);
         followers = new LeaderFollowers(
                 context,
                 log,

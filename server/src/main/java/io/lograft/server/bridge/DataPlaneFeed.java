@@ -148,7 +148,8 @@ public final class DataPlaneFeed implements MetadataWatcher {
                 partition.recovering(),
                 TopicConfigs.minInsyncReplicas(topic.configs(), partition),
                 config,
-                mirroring);
+                mirroring,
+                partition.reassignment().underWay());
     }
 
     private boolean isOffline(PartitionImage partition) {

@@ -79,7 +79,8 @@ final class AdoptedReplicaTest {
                 false,
                 1,
                 null,
-                mirroring);
+                mirroring,
+                false);
         boolean delayed = new AdoptedReplica(replica).delaysRole(state, false);
         assertEquals(!replica.events().isEmpty(), delayed);
         return replica.events();

@@ -68,6 +68,7 @@ final class PartitionSender {
     private boolean atOnce;
     private int failures;
     private long notBeforeMs;
+    private int sentEpoch = -1;
     private String lastRefusal = "";
     private ProduceConnection connection;
     private long progressMs;
@@ -163,6 +164,7 @@ final class PartitionSender {
             return;
         }
         connection = on;
+        sentEpoch = leaderEpoch;
         batch.sent(correlationId, leaderEpoch, nowMs);
         inFlight.add(batch);
     }
@@ -261,6 +263,14 @@ final class PartitionSender {
             putBack(last);
         }
         settleIfAllAnswered(nowMs);
+    }
+
+    /** A backoff ends with the leader epoch that caused it. */
+    void onLeaderEpoch(int leaderEpoch) {
+        if (leaderEpoch > sentEpoch) {
+            failures = 0;
+            notBeforeMs = 0;
+        }
     }
 
     /** Notes why nobody leads, for the errors of batches that expire. */

@@ -320,6 +320,7 @@ public final class ProducerCore implements MetadataListener {
         if (on != null && on.broker() != partition.leader()) {
             sender.onLost("broker " + partition.leader() + " leads now", true, nowMs);
         }
+        sender.onLeaderEpoch(partition.leaderEpoch());
         ProduceConnection connection = connection(partition.leader(), view, nowMs);
         if (connection == null) {
             pumpAt(sender, nowMs + pauses.waitMs(partition.leader(), view, nowMs), nowMs);

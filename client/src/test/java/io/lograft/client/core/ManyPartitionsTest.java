@@ -60,6 +60,20 @@ class ManyPartitionsTest {
     }
 
     @Test
+    void aNewLeaderEndsTheBackoffFromTheFormerOne() {
+        cluster.faults().set(1_000, 0, 0, 10);
+        sendToAll();
+        scheduler.runFor(3_000);
+        cluster.faults().set(0, 0, 0, 10);
+
+        cluster.partitions()
+                .forEach(partition -> partition.changeLeader(partition.leader() % 3 + 1, scheduler.rng("election")));
+        cluster.changed();
+
+        scheduler.runUntil("all records are acknowledged", () -> acknowledged == PARTITIONS, 400);
+    }
+
+    @Test
     void aLeaderHintWakesOnlyItsPartition() {
         sendToAll();
         client.loop().execute(() -> {

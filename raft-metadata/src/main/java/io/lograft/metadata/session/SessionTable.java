@@ -22,9 +22,7 @@ import java.util.TreeMap;
  * </ul>
  */
 final class SessionTable {
-    /** How long, and how often, a peer is probed again that is connected but silent. */
-    static final long PROBE_WINDOW_MS = 200;
-
+    /** How often a peer is probed again that is connected but silent. On a busy machine, a dying one can be so for long. */
     static final long PROBE_INTERVAL_MS = 20;
 
     /** A dying process closes its sockets one by one. A probe can still meet its old connection, and the next one its port. */
@@ -175,7 +173,7 @@ final class SessionTable {
         }
         session.linked = false;
         session.immediateProbes = IMMEDIATE_PROBES;
-        return List.of(beginProbing(brokerId, session, nowMs + PROBE_WINDOW_MS));
+        return List.of(beginProbing(brokerId, session, nowMs + timeoutMs));
     }
 
     /** The broker ended its session in good order, after its leaderships were moved. */

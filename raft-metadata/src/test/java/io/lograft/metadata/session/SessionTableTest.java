@@ -68,7 +68,7 @@ class SessionTableTest {
     }
 
     @Test
-    void aSilentPeerIsProbedAgainAtOnceThenFor200MsAndThenLeftToTheTimeout() {
+    void aSilentPeerIsProbedAgainAtOnceAndThenRegularlyUntilItsTimeout() {
         Contact contact = open(1);
         ticksUntil(500);
         table.broken(1, contact, now);
@@ -79,7 +79,7 @@ class SessionTableTest {
             assertEquals(List.of(), probed(1, Finding.SILENT));
             probes += ticksUntil(now + 20).size();
         }
-        assertEquals(1 + 10, probes);
+        assertEquals(1 + 20, probes);
         List<Action> fences = ticksUntil(TIMEOUT_MS + 100);
         assertTrue(fences.size() == 1 && fences.get(0) instanceof Fence, fences::toString);
     }

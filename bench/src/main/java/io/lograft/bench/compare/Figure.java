@@ -29,7 +29,8 @@ enum Figure {
     CREATION("creation s"),
     IDLE_CPU("idle CPU, cores"),
     GAP("gap s"),
-    PAUSE("longest pause ms");
+    PAUSE("longest pause ms"),
+    PAUSE_BEFORE("longest pause before the fault, ms");
 
     private final String title;
 

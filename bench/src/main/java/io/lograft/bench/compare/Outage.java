@@ -25,7 +25,7 @@ final class Outage implements Workload {
     static final List<Competitor> COMPETITORS = List.of(Competitor.LOGRAFT, Competitor.LOGRAFT_BASELINE);
 
     /** The node that was restarted last has not served any records yet. */
-    private static final long LEAD_IN_MS = 2_000;
+    private static final long LEAD_IN_MS = 1_000;
 
     private static final long AROUND_FAULT_MS = 250;
 
@@ -61,6 +61,7 @@ final class Outage implements Workload {
     /** Measures the outage of a block's pair, which counts from 0, and restores the cluster. */
     Slice measure(int pair, long ms) throws IOException, InterruptedException {
         run(LEAD_IN_MS);
+        double beforeMs = Collections.max(run(LEAD_IN_MS).longestAckGapMs().values());
         int controller = contestant.controller() + 1;
         int id = cell == Cell.STALLED_DISK
                 ? follower(controller, contestant.leader(topic.name()))
@@ -70,7 +71,7 @@ final class Outage implements Workload {
             System.err.printf(
                     "%s: %s of node %d%s: %.0f ms%n",
                     contestant.name(), cell, id, id == controller ? ", the controller" : "", pauseMs);
-            return new Slice(Map.of(Figure.PAUSE, pauseMs), Map.of());
+            return new Slice(Map.of(Figure.PAUSE, pauseMs, Figure.PAUSE_BEFORE, beforeMs), Map.of());
         } finally {
             contestant.restore(topic.name());
         }

@@ -33,6 +33,8 @@ final class KilledControllerTest {
         cluster.awaitAllInService();
         SimMember killed = cluster.active();
         SimMember broker = cluster.bystander();
+        // No other voter can send the broker back to the killed one.
+        cluster.members.values().forEach(member -> member.controllerLoop.pause());
         broker.livenessLoop.pause();
         killed.node.kill();
         cluster.runFor(5);

@@ -142,7 +142,12 @@ final class LeaderFollowers {
     void onMetadata(PartitionState newState) {
         state = newState;
         keepReplicas(newState.replicas());
-        isr.onMetadata(newState.isr(), newState.partitionEpoch(), newState.recovering());
+        List<Integer> before = isr.committed();
+        // The metadata can overtake the reply to a proposal, which is then ignored.
+        boolean proposed = isr.isInFlight();
+        if (isr.onMetadata(newState.isr(), newState.partitionEpoch(), newState.recovering()) && proposed) {
+            reportChange(before);
+        }
         updateGauges();
         evaluate();
     }
@@ -448,14 +453,7 @@ final class LeaderFollowers {
             return;
         }
         if (isr.onReply(token, error, partitionEpoch, context.nowMs())) {
-            LOG.info(
-                    "{}: ISR {} -> {} at partition epoch {}{}",
-                    log.id(),
-                    before,
-                    isr.committed(),
-                    partitionEpoch,
-                    slow.describe(context.nowMs()));
-            countChange(before, isr.committed());
+            reportChange(before);
             updateGauges();
         } else if (error != ErrorCode.NONE) {
             LOG.debug("{}: ISR proposal on {} was not confirmed: {} {}", log.id(), before, error, message);
@@ -475,7 +473,15 @@ final class LeaderFollowers {
                 : peer.brokerEpoch();
     }
 
-    private void countChange(List<Integer> before, List<Integer> after) {
+    private void reportChange(List<Integer> before) {
+        List<Integer> after = isr.committed();
+        LOG.info(
+                "{}: ISR {} -> {} at partition epoch {}{}",
+                log.id(),
+                before,
+                after,
+                isr.partitionEpoch(),
+                slow.describe(context.nowMs()));
         if (!after.containsAll(before)) {
             context.counters().isrShrinks.increment();
         }

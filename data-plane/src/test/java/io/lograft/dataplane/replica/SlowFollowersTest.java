@@ -146,6 +146,19 @@ class SlowFollowersTest {
     }
 
     @Test
+    void aRemovalIsCountedOnceEvenIfTheMetadataOvertakesTheReply() {
+        lead(ALL, 2, 100);
+        write(FAST);
+        scheduler.runFor(110);
+        isr = proposals.last();
+        accepted++;
+        onLoop(() -> followers.onMetadata(state(ALL, 2, false)));
+        proposals.accept(accepted);
+        run(1);
+        assertEquals(1, context.counters().isrShrinks());
+    }
+
+    @Test
     void afterItsOwnPauseTheLeaderFirstReadsWhatHasArrived() {
         lead(ALL, 2, 100);
         write(FAST);

@@ -41,6 +41,14 @@ final class Scrub {
         long dueMs = Long.MIN_VALUE;
     }
 
+    /** Losses come in groups. After the first, nothing is evicted until a whole pass has checked the records that are still local. */
+    private enum Hold {
+        NONE,
+        BEFORE_PASS,
+        DURING_PASS,
+        ENDED
+    }
+
     private final PartitionObjects objects;
     private final ReplicaLog log;
     private final Supplier<Manifest> manifest;
@@ -65,6 +73,7 @@ final class Scrub {
     private final Pass local = new Pass();
 
     private Pass last = all;
+    private Hold hold = Hold.NONE;
     private long turnMs = NO_TURN;
     private boolean lacksManifest;
     private @Nullable Extent pageToReplace;
@@ -136,7 +145,7 @@ final class Scrub {
 
     /** Local records from this offset on may be the only copy. */
     long keepFrom() {
-        if (lacksManifest) {
+        if (lacksManifest || isHolding()) {
             return log.localLogStartOffset();
         }
         return losses.values().stream()
@@ -145,6 +154,17 @@ final class Scrub {
                 .mapToLong(ObjectName::startOffset)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    private boolean isHolding() {
+        return hold == Hold.BEFORE_PASS || hold == Hold.DURING_PASS;
+    }
+
+    /** Whether {@link #keepFrom} has risen because a hold has ended. That is reported once. */
+    boolean takeEndOfHold() {
+        boolean ended = hold == Hold.ENDED;
+        hold = ended ? Hold.NONE : hold;
+        return ended;
     }
 
     /** Empty if nothing is known to be lost, and the last step has succeeded. */
@@ -177,6 +197,11 @@ final class Scrub {
         }
         if (running || nowMs < notBeforeMs) {
             return;
+        }
+        if (hold == Hold.BEFORE_PASS) {
+            hold = Hold.DURING_PASS;
+            local.offset = 0;
+            local.dueMs = Long.MIN_VALUE;
         }
         if (!fresh.isEmpty()) {
             Extent lost = Objects.requireNonNull(losses.get(fresh.pollFirst()));
@@ -256,6 +281,9 @@ final class Scrub {
                     }
                     return objects.manifest().thenAccept(found -> {
                         lacksManifest = found.isEmpty();
+                        if (pass.equals(local) && hold == Hold.DURING_PASS) {
+                            hold = Hold.ENDED;
+                        }
                         pass.offset = 0;
                         pass.dueMs = loop.clock().monotonicMs() + intervalMs;
                     });
@@ -317,6 +345,7 @@ final class Scrub {
             return false;
         }
         losses.put(lost.getObject(), lost);
+        hold = isHolding() ? hold : Hold.BEFORE_PASS;
         if (repairable) {
             fresh.add(lost.getObject());
         }

@@ -410,7 +410,8 @@ final class TierLeader {
                 ? Manifests.emptied(manifest, log.logStartOffset(), nowMs)
                 : Manifests.from(manifest, log.logStartOffset(), nowMs);
         if (!due && !rewrites) {
-            boolean changed = draft.getStartOffset() != manifest.getStartOffset()
+            boolean changed = scrub.takeEndOfHold()
+                    || draft.getStartOffset() != manifest.getStartOffset()
                     || sweep.sweptTo(manifest) != manifest.getSweptTo()
                     || !scrub.losses().equals(manifest.getLostList());
             return (changed ? commit(draft, false) : LoopFutures.done()).thenApply(nothing -> false);

@@ -20,7 +20,7 @@ public final class TracedSyncs {
     private TracedSyncs() {}
 
     /**
-     * Returns the process of {@code strace} once it is attached. The effect lasts until that process or the node exits.
+     * Returns the tracing process once it is attached. The effect lasts until that process or the node exits.
      *
      * @param effect in the syntax of its option {@code inject}, such as {@code error=EIO}
      * @param files whose syncs are affected; all if there are none

@@ -18,19 +18,28 @@ public final class TopicReport {
     /** For example {@code 6 partitions, 3 replicas each}. */
     public static String size(TopicDescription topic) {
         int partitions = topic.partitions().size();
-        int replicas = replicationFactor(topic);
+        int fewest = topic.partitions().stream()
+                .mapToInt(TopicReport::replicas)
+                .min()
+                .orElse(0);
+        int most = topic.partitions().stream()
+                .mapToInt(TopicReport::replicas)
+                .max()
+                .orElse(0);
         return partitions
                 + (partitions == 1 ? " partition, " : " partitions, ")
-                + replicas
-                + (replicas == 1 ? " replica" : " replicas")
+                + (fewest == most ? "" : fewest + " to ")
+                + most
+                + (most == 1 ? " replica" : " replicas")
                 + (partitions == 1 ? "" : " each");
     }
 
     static int replicationFactor(TopicDescription topic) {
-        return topic.partitions().isEmpty()
-                ? 0
-                : topic.partitions().get(0).replicas().size()
-                        - topic.partitions().get(0).removingReplicas().size();
+        return topic.partitions().isEmpty() ? 0 : replicas(topic.partitions().get(0));
+    }
+
+    private static int replicas(PartitionDescription partition) {
+        return partition.replicas().size() - partition.removingReplicas().size();
     }
 
     static void print(PrintStream out, TopicDescription topic) {

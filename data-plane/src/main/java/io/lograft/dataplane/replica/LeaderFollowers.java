@@ -337,8 +337,15 @@ final class LeaderFollowers {
             if (isr.committed().contains(other.brokerId())) {
                 continue;
             }
-            other.noteJoinable(!isr.recovering() && mayJoin(other) && !mustLeave(other, now), now);
-            if (other.joinableSinceMs() != ReplicaProgress.UNKNOWN) {
+            boolean welcome = !isr.recovering() && !mustLeave(other, now);
+            boolean joins = welcome && mayJoin(other);
+            // Under steady writes a slow follower reaches the high watermark only if that waits for it.
+            boolean awaited = welcome
+                    && state.reassigning()
+                    && other.attached()
+                    && other.speed().wasRemoved();
+            other.noteJoinable(joins || awaited, now);
+            if (joins) {
                 wanted.add(other.brokerId());
             }
         }
@@ -476,8 +483,9 @@ final class LeaderFollowers {
     private void reportChange(List<Integer> before) {
         List<Integer> after = isr.committed();
         LOG.info(
-                "{}: ISR {} -> {} at partition epoch {}{}",
+                "{} of topic {}: ISR {} -> {} at partition epoch {}{}",
                 log.id(),
+                state.topic(),
                 before,
                 after,
                 isr.partitionEpoch(),

@@ -127,6 +127,19 @@ class SlowFollowersTest {
     }
 
     @Test
+    void aReassignmentWaitsForASlowReplicaThatAlwaysTrailsTheHighWatermark() {
+        putOnProbation();
+        write(FAST);
+        write(FAST);
+        onLoop(() -> followers.onMetadata(state(ALL, 2, true)));
+        for (int i = 0; i < 5; i++) {
+            write(FAST);
+            onLoop(() -> links.get(SLOW).source.onAck(0, log.endOffset() - 2));
+        }
+        assertEquals(ALL, isr);
+    }
+
+    @Test
     void aFollowerOnProbationJoinsBeforeTheOtherOneHasShutDown() {
         putOnProbation();
         BrokerPeer fast = LeaderFollowersTest.peer(FAST);

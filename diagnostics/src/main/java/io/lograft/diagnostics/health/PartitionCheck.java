@@ -56,7 +56,7 @@ final class PartitionCheck {
                 Severity.DEGRADED,
                 "under-replicated",
                 underReplicated,
-                "with replicas that are missing or behind: they catch up automatically once their brokers are in service");
+                "with replicas that are missing or behind: they catch up automatically once their brokers are in service, unless a slow disk or network keeps them more than replica.slow.time.ms behind the others");
         if (!misled.isEmpty()) {
             findings.add(new Finding(
                     Severity.HINT,

@@ -71,7 +71,9 @@ final class RatisSettings {
         // Both must exceed the appender's limit or Ratis does not start.
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(APPEND_BYTES_MAX + 64 * 1024));
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(APPEND_BYTES_MAX + 2 * 1024 * 1024));
-        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 4);
+        // A follower syncs each request separately. Entries that wait at the leader go in one request, and share a
+        // sync.
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 1);
         // By default a voter that returns may wait 5 s for the next attempt.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "ExponentialBackoffRetry,10ms,500ms,1000");
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SerialAppends {
-    /** A leader has four requests outstanding, but forgets those that time out. */
+    /** A leader forgets the requests that time out, and one of an earlier release has four outstanding. */
     private static final int WAITING_BYTES_MAX = 5 * RatisSettings.APPEND_BYTES_MAX;
 
     /** What a small request counts as, which limits their number. */

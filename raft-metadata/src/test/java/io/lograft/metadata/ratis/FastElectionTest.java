@@ -26,8 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The two survivors of a dead leader elect its successor in one term, also when Raft's own timeouts interfere. */
 @Tag("integration")
 final class FastElectionTest {
+    /** No timeout may expire while the leader closes, which takes up to 3 s after an injected failure. */
     private static final RaftOptions PATIENT =
-            new RaftOptions("127.0.0.1", 1, 3_000, 6_000, 1_000, 1_000, 600_000, 5_000);
+            new RaftOptions("127.0.0.1", 1, 6_000, 12_000, 1_000, 1_000, 600_000, 5_000);
+
     private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
     private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
     private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";

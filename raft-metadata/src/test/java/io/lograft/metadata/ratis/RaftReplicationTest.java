@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -115,6 +116,31 @@ final class RaftReplicationTest {
         }
     }
 
+    @Test
+    void entriesWaitAtTheLeaderWhileAFollowerSyncs() throws Exception {
+        CompletableFuture<Void> sync = new CompletableFuture<>();
+        AtomicInteger requests = new AtomicInteger();
+        long beganNs = System.nanoTime();
+        try {
+            holdWrites(sync);
+            CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (local, remote, arguments) -> {
+                if (isAppendTo(followerId, 1, arguments[0])) {
+                    requests.incrementAndGet();
+                }
+                return false;
+            });
+            for (int i = 0; i < 10; i++) {
+                TestEntries.applied(quorum, quorum.ids(), "key" + i, "v");
+            }
+            int sent = requests.get();
+            long timeouts = (System.nanoTime() - beganNs) / 1_000_000 / RatisSettings.REQUEST_TIMEOUT_MS;
+            assertTrue(sent <= 2 + timeouts, sent + " requests, of which " + timeouts + " can have timed out");
+        } finally {
+            sync.complete(null);
+        }
+        awaitOnFollower("key9");
+    }
+
     /** A follower on an older release can still acknowledge an entry that it dropped. */
     @Test
     void aFollowerThatLacksAnAcknowledgedEntryCatchesUp() throws Exception {
@@ -179,15 +205,26 @@ final class RaftReplicationTest {
     private static AtomicBoolean failOneAppendTo(int node, int entriesMin) {
         AtomicBoolean failed = new AtomicBoolean();
         CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (local, remote, arguments) -> {
-            if (arguments[0] instanceof AppendEntriesRequestProto request
-                    && request.getServerRequest().getReplyId().toStringUtf8().startsWith(node + "-")
-                    && request.getEntriesCount() >= entriesMin
-                    && !failed.getAndSet(true)) {
+            if (isAppendTo(node, entriesMin, arguments[0]) && !failed.getAndSet(true)) {
                 throw new IllegalStateException("injected failure");
             }
             return false;
         });
         return failed;
+    }
+
+    private static boolean isAppendTo(int node, int entriesMin, Object message) {
+        return message instanceof AppendEntriesRequestProto request
+                && request.getServerRequest().getReplyId().toStringUtf8().startsWith(node + "-")
+                && request.getEntriesCount() >= entriesMin;
+    }
+
+    /** The follower writes nothing more until {@code sync} completes. */
+    private void holdWrites(CompletableFuture<Void> sync) throws Exception {
+        Object writes = field(field(follower, "appendLogTermIndices"), "future");
+        Object earlier =
+                AtomicReference.class.getMethod("getAndSet", Object.class).invoke(writes, sync);
+        ((CompletableFuture<?>) earlier).get(30, SECONDS);
     }
 
     private void awaitOnFollower(String key) {
@@ -236,10 +273,7 @@ final class RaftReplicationTest {
             // The follower may have taken over from the leader.
             send(99, 0, follower.getRaftLog().getLastEntryTermIndex());
             reply();
-            Object writes = field(field(follower, "appendLogTermIndices"), "future");
-            Object earlier =
-                    AtomicReference.class.getMethod("getAndSet", Object.class).invoke(writes, sync);
-            ((CompletableFuture<?>) earlier).get(30, SECONDS);
+            holdWrites(sync);
             end = follower.getRaftLog().getLastEntryTermIndex();
         }
 

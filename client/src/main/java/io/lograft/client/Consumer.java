@@ -432,7 +432,7 @@ public final class Consumer implements AutoCloseable {
         List<ConsumerRecord> records = polled;
         try {
             for (ConsumerInterceptor interceptor : interceptors) {
-                records = interceptor.onPoll(records);
+                records = records.isEmpty() ? records : interceptor.onPoll(records);
             }
             return records;
         } catch (RuntimeException failed) {

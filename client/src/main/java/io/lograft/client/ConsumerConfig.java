@@ -7,7 +7,9 @@ import io.lograft.base.text.Quantity;
 import io.lograft.base.text.Values;
 import io.lograft.client.core.ConsumerSettings;
 import io.lograft.client.core.GroupSettings;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.proto.batch.RecordDecompressor;
+import io.lograft.proto.v1.RecordFilter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,6 +119,20 @@ public final class ConsumerConfig {
         List<ConsumerInterceptor> more = new ArrayList<>(interceptors);
         more.add(interceptor);
         return new ConsumerConfig(given, List.copyOf(more));
+    }
+
+    /**
+     * This configuration with an interceptor that leaves only the records that match. Positions and commits move past the others,
+     * so all members of a group need the same filter. The consumer still fetches whole batches, and a poll that skipped all of its
+     * records returns none before its timeout.
+     *
+     * @throws LograftException {@link ErrorCode#INVALID_REQUEST} if the filter is malformed or too large
+     */
+    public ConsumerConfig withFilter(RecordFilter filter) {
+        RecordMatcher matcher = new RecordMatcher(filter);
+        return withInterceptor(records -> records.stream()
+                .filter(record -> matcher.matches(record::key, record::headers))
+                .toList());
     }
 
     /** The value in force. */

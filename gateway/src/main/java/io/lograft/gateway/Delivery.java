@@ -6,12 +6,15 @@ import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.Fetched;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.client.core.WaitListener;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.proto.v1.Records;
+import io.lograft.proto.v1.RecordsSkipped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,7 @@ import java.util.Map;
  * From fetched batches to the records that a subscriber gets. Nothing is fetched before it can be delivered for the
  * first time. What has come and cannot be delivered counts against the node's budget; when that is used up, it is
  * dropped, and read again when it can be delivered. A partition that has caught up comes from {@link SharedTails} if
- * others read it too. Owned by its connection's loop.
+ * others read it too. Records that the filter skips are reported in sums. Owned by its connection's loop.
  */
 final class Delivery implements SharedTails.Subscriber {
     /** The conversation. */
@@ -33,7 +36,11 @@ final class Delivery implements SharedTails.Subscriber {
         /** Empty if the subscriber names none. */
         String rack();
 
+        RecordMatcher filter();
+
         void onRecords(RecordsMessage records);
+
+        void onSkipped(RecordsSkipped skipped);
 
         /** @param why null if it reached its stop position */
         void onEnded(TopicPartition partition, long nextOffset, LograftException why);
@@ -44,6 +51,9 @@ final class Delivery implements SharedTails.Subscriber {
 
     /** Of a message, with what each record takes beside its bytes: records without any must not make it endless. */
     private static final int MESSAGE_BYTES = 256 << 10;
+
+    /** After skipping this much, a subscription lets the loop's other tasks run: no full connection would stop it. */
+    private static final long SKIPPED_BYTES_PER_TURN = 512 << 10;
 
     /** A subscriber that has more of the shared tails undelivered leaves them. */
     private static final long BEHIND_BYTES_MAX = 2 << 20;
@@ -66,8 +76,12 @@ final class Delivery implements SharedTails.Subscriber {
     private final Map<TopicPartition, PartitionReading> open = new LinkedHashMap<>();
     private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
     private ConsumerCore consumer;
-    /** Null until a partition could join one. */
-    private SharedTails tails;
+    /** By topic, once one of its partitions could join a tail. */
+    private final Map<String, SharedTails> tails = new HashMap<>();
+
+    private final Skips skips;
+    private long skippedInTurn;
+
     /** Where reading goes on in the first piece; -1 at its beginning. */
     private int resumeAt = -1;
 
@@ -85,6 +99,7 @@ final class Delivery implements SharedTails.Subscriber {
         this.credit = credit;
         this.owner = owner;
         this.permit = new SendPermit(gateway.responses(), here.loop(), this::pump);
+        this.skips = new Skips(here.loop(), this::pump);
         readings.forEach(reading -> open.put(reading.partition(), reading));
     }
 
@@ -96,7 +111,7 @@ final class Delivery implements SharedTails.Subscriber {
     /** Delivers one more partition, or goes on elsewhere in it. */
     void begin(PartitionReading reading) {
         leaveTail(reading.partition());
-        open.put(reading.partition(), reading);
+        skips.forget(open.put(reading.partition(), reading));
         if (consumer != null) {
             consumer.assign(open.keySet());
             resume(reading);
@@ -106,6 +121,7 @@ final class Delivery implements SharedTails.Subscriber {
     /** Delivers nothing more of a partition. */
     void drop(TopicPartition partition) {
         leaveTail(partition);
+        skips.forget(open.get(partition));
         if (open.remove(partition) != null && consumer != null) {
             consumer.assign(open.keySet());
         }
@@ -116,9 +132,8 @@ final class Delivery implements SharedTails.Subscriber {
         permit.release();
         drop();
         charge();
-        if (tails != null) {
-            tails.release(this);
-        }
+        skips.clear();
+        tails.values().forEach(each -> each.release(this));
         if (consumer != null) {
             consumer.close();
         }
@@ -127,19 +142,39 @@ final class Delivery implements SharedTails.Subscriber {
     /** Delivers what there is, as far as credit and connection allow. */
     void pump() {
         endThoseAtTheirStop();
+        reportSkipsIfDue();
         if (!closed && canDeliver() && !open.isEmpty()) {
             take();
             fetch();
             take();
+            skippedInTurn = 0;
             while (!closed && canDeliver() && !pieces.isEmpty() && permit.acquire(messageBytes(pieces.peek()))) {
                 deliver(pieces.peek());
                 permit.release();
+                reportSkipsIfDue();
+                if (skippedInTurn >= SKIPPED_BYTES_PER_TURN) {
+                    onNews();
+                    break;
+                }
             }
         }
         if (!closed) {
             take();
             charge();
             owner.onPumped();
+        }
+    }
+
+    private void reportSkipsIfDue() {
+        if (!closed && skips.isDue() && owner.canSend()) {
+            reportSkips();
+        }
+    }
+
+    /** Reports what was skipped since the last report, if anything. */
+    void reportSkips() {
+        if (!skips.isEmpty()) {
+            owner.onSkipped(skips.take());
         }
     }
 
@@ -185,12 +220,11 @@ final class Delivery implements SharedTails.Subscriber {
         if (closed || suspended || reading.hasStop() || reading.isDeleted()) {
             return false;
         }
-        if (tails == null) {
-            tails = here.retainTails(
-                    new SharedTails.Key(reading.partition().topic(), owner.isReadCommitted(), owner.rack()),
-                    gateway.fetched());
-        }
-        if (!tails.join(this, reading, caughtUp)) {
+        SharedTails ofTopic = tails.computeIfAbsent(
+                reading.partition().topic(),
+                topic -> here.retainTails(
+                        new SharedTails.Key(topic, owner.isReadCommitted(), owner.rack()), gateway.fetched()));
+        if (!ofTopic.join(this, reading, caughtUp)) {
             return false;
         }
         consumer.pause(reading.partition());
@@ -199,8 +233,9 @@ final class Delivery implements SharedTails.Subscriber {
     }
 
     private void leaveTail(TopicPartition partition) {
-        if (tails != null) {
-            tails.leave(this, partition);
+        SharedTails ofTopic = tails.get(partition.topic());
+        if (ofTopic != null) {
+            ofTopic.leave(this, partition);
         }
     }
 
@@ -306,7 +341,7 @@ final class Delivery implements SharedTails.Subscriber {
 
     /** Sends the message that another subscriber made from this position, if there is one and the credit covers it. */
     private boolean deliverEncoded(Piece piece, PartitionReading reading) {
-        SharedPiece.Part part = piece.shared() == null ? null : piece.shared().partAt(reading.next());
+        SharedPiece.Part part = sharesMessages(piece) ? piece.shared().partAt(reading.next()) : null;
         if (part == null
                 || !credit.covers(part.message().count(), part.message().payloadBytes())) {
             return false;
@@ -319,6 +354,11 @@ final class Delivery implements SharedTails.Subscriber {
         }
         send(part.message());
         return true;
+    }
+
+    /** A subscriber with a filter shares only the fetch. */
+    private boolean sharesMessages(Piece piece) {
+        return piece.shared() != null && owner.filter().matchesAll();
     }
 
     private void deliver(Piece piece, PartitionReading reading) {
@@ -337,7 +377,13 @@ final class Delivery implements SharedTails.Subscriber {
                     break;
                 }
                 stop = reading.stopsBefore(reader.offset(), reader.timestampMs());
-                if (!stop) {
+                if (!stop && !reader.matches(owner.filter())) {
+                    skip(reader, reading);
+                    // Within a batch, another subscriber's turn would make this one decompress it again.
+                    if (skippedInTurn >= SKIPPED_BYTES_PER_TURN && reader.isLastOfBatch()) {
+                        break;
+                    }
+                } else if (!stop) {
                     ReceivedRecord.Builder record = reader.record();
                     message.addRecords(record);
                     payloadBytes += reader.recordBytes();
@@ -351,7 +397,7 @@ final class Delivery implements SharedTails.Subscriber {
             // What was read before damage is good.
             if (message.getRecordsCount() > 0) {
                 RecordsMessage made = complete(message, piece.fetched(), reading, payloadBytes);
-                if (piece.shared() != null && (!more || messageBytes >= MESSAGE_BYTES)) {
+                if (sharesMessages(piece) && (!more || messageBytes >= MESSAGE_BYTES)) {
                     var part = new SharedPiece.Part(made, reading.next(), reading.lastEpoch(), reader.batchAt(), more);
                     made = piece.shared().offer(from, part);
                 }
@@ -370,6 +416,12 @@ final class Delivery implements SharedTails.Subscriber {
                     reading,
                     reading.next() > from && reading.next() >= piece.fetched().highWatermark());
         }
+    }
+
+    private void skip(PieceReader reader, PartitionReading reading) {
+        reading.moveTo(reader.offset() + 1, reader.leaderEpoch());
+        skips.add(reading, reader.storedBytes());
+        skippedInTurn += reader.storedBytes() + GatewayLimits.RECORD_OVERHEAD_BYTES;
     }
 
     private static RecordsMessage complete(
@@ -400,6 +452,7 @@ final class Delivery implements SharedTails.Subscriber {
     private void end(PartitionReading reading, LograftException why) {
         leaveTail(reading.partition());
         open.remove(reading.partition());
+        skips.forget(reading);
         owner.onEnded(reading.partition(), reading.next(), why);
         if (consumer != null) {
             consumer.assign(open.keySet());

@@ -12,6 +12,7 @@ import io.lograft.client.core.GroupMember;
 import io.lograft.client.core.GroupNews;
 import io.lograft.client.core.GroupSubscription;
 import io.lograft.client.core.PositionLostException;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.Acknowledgement;
 import io.lograft.proto.v1.GroupOffset;
@@ -21,7 +22,6 @@ import io.lograft.proto.v1.Records;
 import io.lograft.proto.v1.SubscribeAcknowledge;
 import io.lograft.proto.v1.SubscribeStart;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /**
  * A subscriber's place in a consumer group: has delivered what the group gives it, and commits what it acknowledges. Of a
  * partition that is taken away nothing more is delivered; it is given up once all that was is acknowledged, or when the
- * subscriber stops making progress. Owned by its connection's loop.
+ * subscriber stops making progress. Records that its filter skips count as acknowledged once all earlier ones are. Owned by its connection's loop.
  */
 final class GroupPlace {
     /** The conversation. */
@@ -42,9 +42,11 @@ final class GroupPlace {
         /** The subscriber's address. */
         String host();
 
+        RecordMatcher filter();
+
         void onGiven(List<PartitionReading> readings);
 
-        void onTaken(Collection<Integer> partitions);
+        void onTaken(List<TopicPartition> partitions);
 
         /** The offsets from {@code position} up to {@code logStart} were deleted before they were delivered. */
         void onGone(TopicPartition partition, long position, long logStart);
@@ -62,6 +64,7 @@ final class GroupPlace {
     /** One partition that this subscriber reads, or has yet to give up. */
     private static final class Held {
         private final TopicIdPartition id;
+        private final TopicPartition name;
         private final int groupEpoch;
         private PartitionReading reading;
         private long delivered;
@@ -70,8 +73,12 @@ final class GroupPlace {
         /** A subscriber works in the order of its stream, so acknowledgements up to here bring a handover closer. */
         private long deliveredAtRevocation;
 
-        private Held(TopicIdPartition id, int groupEpoch) {
+        /** When it got a record after it had acknowledged all. Silence before that time does not count. */
+        private long pendingSinceMs;
+
+        private Held(TopicIdPartition id, TopicPartition name, int groupEpoch) {
             this.id = id;
+            this.name = name;
             this.groupEpoch = groupEpoch;
         }
 
@@ -82,6 +89,7 @@ final class GroupPlace {
 
     private final LoopGateway here;
     private final SubscribeStart start;
+    private final SubscribedTopics topics;
     private final Delivery delivery;
     private final Owner owner;
     /**
@@ -92,15 +100,18 @@ final class GroupPlace {
 
     private final GroupMember member;
     private final Handover handover;
-    private final Map<Integer, Held> held = new TreeMap<>();
-    private final Map<Integer, Held> leaving = new HashMap<>();
+    private final Map<TopicPartition, Held> held = new TreeMap<>();
+    private final Map<TopicPartition, Held> leaving = new HashMap<>();
     private GroupAssignment acting;
     private GroupAssignment newest;
     private Timer silence;
+    private Timer skipCommit;
+    private int skipCommitsInFlight;
     private long heardMs;
     private boolean closed;
 
-    GroupPlace(LoopGateway here, SubscribeStart start, Delivery delivery, Owner owner) {
+    GroupPlace(LoopGateway here, SubscribeStart start, SubscribedTopics topics, Delivery delivery, Owner owner) {
+        this.topics = topics;
         this.here = here;
         this.start = start;
         this.delivery = delivery;
@@ -114,12 +125,12 @@ final class GroupPlace {
     void join() {
         heard();
         listen();
-        member.subscribe(GroupSubscription.to(List.of(start.getTopic())));
+        member.subscribe(GroupSubscription.to(topics.names()));
     }
 
-    /** Whether what it reads is its own, as far as is known. */
+    /** Whether what it reads is its own, as far as is known, and no commit in flight could overwrite a transaction's. */
     boolean mayRead() {
-        return !member.inbox().isInDoubt();
+        return !member.inbox().isInDoubt() && skipCommitsInFlight == 0;
     }
 
     /** Commits what was acknowledged, and makes room for others; runs the task when that is done. */
@@ -127,7 +138,13 @@ final class GroupPlace {
         if (closed) {
             return;
         }
+        if (!transactional) {
+            commitSkipped();
+        }
         closed = true;
+        if (skipCommit != null) {
+            skipCommit.cancel();
+        }
         silence.cancel();
         handover.end();
         Timer late = here.loop().schedule(LEAVE_MS, member::close);
@@ -146,15 +163,19 @@ final class GroupPlace {
     }
 
     /** Adds what identifies this subscriber as the partition's owner. */
-    Records ownerFields(int partition) {
+    Records ownerFields(TopicPartition partition) {
         return Records.newBuilder()
                 .setGroupEpoch(held.get(partition).groupEpoch)
                 .setMemberId(transactional ? member.inbox().memberId() : "")
                 .build();
     }
 
-    void delivered(int partition, long offset) {
-        held.get(partition).delivered = offset + 1;
+    void delivered(TopicPartition partition, long offset) {
+        Held of = held.get(partition);
+        if (of.isDone()) {
+            of.pendingSinceMs = here.loop().clock().monotonicMs();
+        }
+        of.delivered = offset + 1;
     }
 
     /** What the subscriber did not get since the partition was given to it is not its to acknowledge. */
@@ -162,23 +183,78 @@ final class GroupPlace {
         List<GroupOffset> offsets = new ArrayList<>();
         boolean progress = false;
         for (Acknowledgement acknowledged : message.getRecordsList()) {
-            int partition = acknowledged.getPartition();
-            Held of = held.getOrDefault(partition, leaving.get(partition));
+            Held of;
+            try {
+                of = find(acknowledged);
+            } catch (LograftException malformed) {
+                owner.onFailed(malformed.code(), malformed.getMessage());
+                return;
+            }
             long next = acknowledged.getOffset() + 1;
             if (of != null && next > of.acknowledged && next <= of.delivered) {
                 progress |= of.acknowledged < of.deliveredAtRevocation;
                 of.acknowledged = next;
-                offsets.add(offset(of, next));
+                if (!transactional) {
+                    passSkipped(of);
+                }
+                offsets.add(offset(of, of.acknowledged));
             }
         }
         if (!transactional) {
             commit(offsets);
+        } else if (skipCommit == null && !owner.filter().matchesAll()) {
+            // Not at once, because that commit holds up the delivery.
+            skipCommit = here.loop().schedule(Skips.REPORT_MS, () -> {
+                skipCommit = null;
+                commitSkipped();
+            });
         }
         if (progress && handover.isRunning()) {
             handover.await();
         }
         leaving.values().removeIf(Held::isDone);
         settleIfDone();
+    }
+
+    /** Null if the subscriber does not have the partition. */
+    private Held find(Acknowledgement acknowledged) {
+        String topic = topics.resolve(acknowledged.getTopic(), "an acknowledgement");
+        TopicPartition partition = new TopicPartition(topic, acknowledged.getPartition());
+        return held.getOrDefault(partition, leaving.get(partition));
+    }
+
+    /** Commits past the skipped records of each partition whose delivered records are all acknowledged. */
+    void commitSkipped() {
+        List<GroupOffset> offsets = new ArrayList<>();
+        for (Held each : held.values()) {
+            if (passSkipped(each)) {
+                offsets.add(offset(each, each.acknowledged));
+            }
+        }
+        if (!transactional || offsets.isEmpty()) {
+            commit(offsets);
+            return;
+        }
+        skipCommitsInFlight++;
+        member.commit(acting.serial(), offsets)
+                .whenComplete((done, failed) -> here.loop().execute(() -> {
+                    skipCommitsInFlight--;
+                    if (!closed && failed != null) {
+                        expel(Failures.of(failed).getMessage());
+                    } else if (!closed) {
+                        delivery.pump();
+                    }
+                }));
+    }
+
+    /** Counts the records after the last delivered one as acknowledged, if that one is. Returns whether there were any. */
+    private boolean passSkipped(Held of) {
+        if (owner.filter().matchesAll() || of.reading == null || !of.isDone() || of.reading.next() <= of.acknowledged) {
+            return false;
+        }
+        of.delivered = of.reading.next();
+        of.acknowledged = of.delivered;
+        return true;
     }
 
     /** The epoch may be that of a later record, which detects the same truncations. */
@@ -211,9 +287,10 @@ final class GroupPlace {
 
     private void listen() {
         silence = here.loop().schedule(SILENCE_MS / 10, () -> {
-            boolean waiting = held.values().stream().anyMatch(each -> !each.isDone());
             long limitMs = Math.max(SILENCE_MS, handover.timeoutMs());
-            if (waiting && here.loop().clock().monotonicMs() - heardMs >= limitMs) {
+            long sinceMs = here.loop().clock().monotonicMs() - limitMs;
+            if (heardMs <= sinceMs
+                    && held.values().stream().anyMatch(each -> !each.isDone() && each.pendingSinceMs <= sinceMs)) {
                 owner.onFailed(
                         ErrorCode.TIMED_OUT,
                         "the subscriber has unacknowledged records and sent nothing for " + limitMs
@@ -257,21 +334,23 @@ final class GroupPlace {
         if (newest == null || !leaving.isEmpty()) {
             return;
         }
+        commitSkipped();
         acting = newest;
         newest = null;
         takeAway(held.entrySet().stream()
                 .filter(each -> !acting.partitions().containsKey(each.getValue().id))
                 .map(Map.Entry::getKey)
                 .toList());
-        List<Held> added = new ArrayList<>();
+        Map<String, List<Held>> added = new TreeMap<>();
         for (TopicIdPartition id : new TreeSet<>(acting.partitions().keySet())) {
-            if (!held.containsKey(id.partition())) {
-                Held one = new Held(id, acting.groupEpoch());
-                held.put(id.partition(), one);
-                added.add(one);
+            TopicPartition name = acting.partitions().get(id);
+            if (!held.containsKey(name)) {
+                Held one = new Held(id, name, acting.groupEpoch());
+                held.put(name, one);
+                added.computeIfAbsent(name.topic(), topic -> new ArrayList<>()).add(one);
             }
         }
-        begin(added);
+        added.values().forEach(this::begin);
         if (leaving.isEmpty()) {
             member.settle(acting);
         } else {
@@ -305,13 +384,13 @@ final class GroupPlace {
         }
     }
 
-    private void takeAway(List<Integer> partitions) {
+    private void takeAway(List<TopicPartition> partitions) {
         if (partitions.isEmpty()) {
             return;
         }
-        for (int partition : partitions) {
+        for (TopicPartition partition : partitions) {
             Held gone = held.remove(partition);
-            delivery.drop(new TopicPartition(start.getTopic(), partition));
+            delivery.drop(partition);
             if (!gone.isDone()) {
                 leaving.put(partition, gone);
             }
@@ -321,11 +400,12 @@ final class GroupPlace {
 
     // Where it reads.
 
+    /** @param added partitions of one topic */
     private void begin(List<Held> added) {
         if (added.isEmpty() || closed) {
             return;
         }
-        here.topics().find(start.getTopic(), new TopicDirectory.Found() {
+        here.topics().find(added.get(0).name.topic(), new TopicDirectory.Found() {
             @Override
             public void onTopic(TopicView topic) {
                 begin(added, topic);
@@ -340,7 +420,7 @@ final class GroupPlace {
 
     private void begin(List<Held> added, TopicView topic) {
         SubscribeStart.Builder wanted =
-                SubscribeStart.newBuilder().setTopic(start.getTopic()).setReadUncommitted(start.getReadUncommitted());
+                SubscribeStart.newBuilder().setTopic(topic.name()).setReadUncommitted(start.getReadUncommitted());
         for (Held one : added) {
             PartitionStart.Builder from = wanted.addPartitionsBuilder().setPartition(one.id.partition());
             GroupOffset committed = acting.offsets().get(one.id);
@@ -371,7 +451,7 @@ final class GroupPlace {
         List<GroupOffset> first = new ArrayList<>();
         for (Held one : added) {
             PartitionReading reading = found.get(one.id.partition());
-            if (closed || held.get(one.id.partition()) != one) {
+            if (closed || held.get(one.name) != one) {
                 continue;
             }
             if (reading == null) {
@@ -402,8 +482,7 @@ final class GroupPlace {
                 .whenComplete((done, failed) -> here.loop().execute(() -> {
                     Set<Held> expected = new HashSet<>(added);
                     List<PartitionReading> kept = given.stream()
-                            .filter(reading -> expected.contains(
-                                    held.get(reading.partition().partition())))
+                            .filter(reading -> expected.contains(held.get(reading.partition())))
                             .toList();
                     if (closed || kept.isEmpty()) {
                         return;
@@ -428,7 +507,7 @@ final class GroupPlace {
                     .schedule(
                             RETRY_MS,
                             () -> begin(added.stream()
-                                    .filter(one -> held.get(one.id.partition()) == one)
+                                    .filter(one -> held.get(one.name) == one)
                                     .toList()));
         }
     }
@@ -439,7 +518,7 @@ final class GroupPlace {
      */
     void onStopped(TopicPartition partition, LograftException why) {
         if (why instanceof PositionLostException lost) {
-            resume(held.get(partition.partition()), lost);
+            resume(held.get(partition), lost);
         } else if (why.code() != ErrorCode.UNKNOWN_TOPIC) {
             owner.onFailed(why.code(), partition + ": " + why.getMessage());
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.client.core.Fetched;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
@@ -12,6 +13,7 @@ import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.ReceivedRecord;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Takes the records out of pieces of fetched batches, one at a time. Shared by all subscriptions of a loop, because what
@@ -140,13 +142,7 @@ final class PieceReader {
      * @throws LograftException {@link ErrorCode#BATCH_TOO_LARGE} if its headers take too much memory to be delivered
      */
     ReceivedRecord.Builder record() {
-        if (cursor.headerCount() > GatewayLimits.HEADERS_DELIVERED_MAX) {
-            throw new LograftException(
-                    ErrorCode.BATCH_TOO_LARGE,
-                    "the record at offset " + cursor.offset() + " has " + cursor.headerCount() + " headers, a node"
-                            + " delivers at most " + GatewayLimits.HEADERS_DELIVERED_MAX + "; resume at offset "
-                            + (cursor.offset() + 1) + ", or read it with a client that fetches whole batches");
-        }
+        List<RecordHeader> headers = headers();
         ReceivedRecord.Builder record =
                 ReceivedRecord.newBuilder().setOffset(cursor.offset()).setTimestampMs(cursor.timestamp());
         recordBytes = 0;
@@ -156,7 +152,7 @@ final class PieceReader {
         if (cursor.valueLength() >= 0) {
             record.setValue(value());
         }
-        for (RecordHeader header : cursor.headers()) {
+        for (RecordHeader header : headers) {
             Header.Builder message = record.addHeadersBuilder().setName(header.key());
             recordBytes += header.key().length();
             if (header.value() != null) {
@@ -164,6 +160,31 @@ final class PieceReader {
             }
         }
         return record;
+    }
+
+    /** Whether the filter selects the record. Fails as {@link #record} does if the filter needs the headers. */
+    boolean matches(RecordMatcher filter) {
+        return filter.matches(cursor::key, this::headers);
+    }
+
+    /** The record's size in its uncompressed batch. */
+    int storedBytes() {
+        return cursor.recordBytes();
+    }
+
+    boolean isLastOfBatch() {
+        return !cursor.hasNext();
+    }
+
+    private List<RecordHeader> headers() {
+        if (cursor.headerCount() > GatewayLimits.HEADERS_DELIVERED_MAX) {
+            throw new LograftException(
+                    ErrorCode.BATCH_TOO_LARGE,
+                    "the record at offset " + cursor.offset() + " has " + cursor.headerCount() + " headers, a node"
+                            + " delivers at most " + GatewayLimits.HEADERS_DELIVERED_MAX + "; resume at offset "
+                            + (cursor.offset() + 1) + ", or read it with a client that fetches whole batches");
+        }
+        return cursor.headers();
     }
 
     /** Bytes of key, value and headers of the record that was made last. */

@@ -3,6 +3,7 @@ package io.lograft.gateway;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import io.lograft.base.TopicPartition;
 import io.lograft.proto.v1.Records;
 import io.lograft.proto.v1.SubscribeResponse;
 import org.jspecify.annotations.NullMarked;
@@ -14,12 +15,13 @@ import org.jspecify.annotations.NullMarked;
  * @param payloadBytes of keys, values and headers
  */
 @NullMarked
-public record RecordsMessage(SubscribeResponse response, int partition, int count, int payloadBytes, long lastOffset) {
+public record RecordsMessage(
+        SubscribeResponse response, TopicPartition partition, int count, int payloadBytes, long lastOffset) {
     static RecordsMessage of(Records records, int payloadBytes) {
         int count = records.getRecordsCount();
         return new RecordsMessage(
                 SubscribeResponse.newBuilder().setRecords(records).build(),
-                records.getPartition(),
+                new TopicPartition(records.getTopic(), records.getPartition()),
                 count,
                 payloadBytes,
                 records.getRecords(count - 1).getOffset());

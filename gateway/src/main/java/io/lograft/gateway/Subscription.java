@@ -6,8 +6,10 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.PartitionEnded;
 import io.lograft.proto.v1.PartitionStarted;
@@ -15,13 +17,19 @@ import io.lograft.proto.v1.PartitionWaiting;
 import io.lograft.proto.v1.PartitionsGiven;
 import io.lograft.proto.v1.PartitionsTaken;
 import io.lograft.proto.v1.RecordsGone;
+import io.lograft.proto.v1.RecordsSkipped;
 import io.lograft.proto.v1.SubscribeCredit;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import io.lograft.proto.v1.SubscribeStart;
 import io.lograft.proto.v1.SubscribeStarted;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * One subscriber's conversation. {@code NEW → STARTING} by its first message, {@code STARTING → OPEN} when all positions
@@ -42,7 +50,8 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private final String host;
     private final long openedNs;
     private State state = State.NEW;
-    private String topic = "";
+    private SubscribedTopics topics;
+    private RecordMatcher filter;
     private Credit credit;
     private Delivery delivery;
     private GroupPlace group;
@@ -80,8 +89,29 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
             return;
         }
         SubscribeStart start = request.getStart();
+        try {
+            accept(start);
+        } catch (LograftException malformed) {
+            end(malformed.code(), malformed.getMessage());
+            return;
+        }
+        state = State.STARTING;
+        whenFound(here.topics().findAll(topics.names()), found -> {
+            if (start.hasGroup()) {
+                join(start, found.values());
+            } else {
+                resolve(start, found);
+            }
+        });
+    }
+
+    private void accept(SubscribeStart start) {
         credit = new Credit(start.getCredit());
-        String malformed = SubscriptionPlan.malformed(start);
+        topics = SubscribedTopics.of(start);
+        filter = new RecordMatcher(start.getFilter());
+        rack = start.getClientRack();
+        readCommitted = SubscriptionPlan.isReadCommitted(start);
+        String malformed = SubscriptionPlan.malformed(start, topics);
         if (malformed == null && start.hasGroup()) {
             malformed = SubscriptionPlan.malformedInGroup(start);
         }
@@ -89,67 +119,74 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
             malformed = credit.grant(start.getCredit());
         }
         if (malformed != null) {
-            end(ErrorCode.INVALID_REQUEST, malformed);
-            return;
+            throw new LograftException(ErrorCode.INVALID_REQUEST, malformed);
         }
-        topic = start.getTopic();
-        rack = start.getClientRack();
-        readCommitted = SubscriptionPlan.isReadCommitted(start);
-        state = State.STARTING;
-        here.topics().find(topic, new TopicDirectory.Found() {
-            @Override
-            public void onTopic(TopicView found) {
-                if (state == State.STARTING && start.hasGroup()) {
-                    join(start, found);
-                } else if (state == State.STARTING) {
-                    resolve(new SubscriptionPlan(start, found));
-                }
-            }
-
-            @Override
-            public void onFailed(LograftException why) {
-                end(why.code(), why.getMessage());
-            }
-        });
     }
 
-    private void join(SubscribeStart start, TopicView found) {
-        state = State.OPEN;
-        link.send(SubscribeResponse.newBuilder()
-                .setStarted(SubscribeStarted.newBuilder()
-                        .setReadCommitted(readCommitted)
-                        .setTopicId(ByteString.copyFrom(found.id().toBytes())))
-                .build());
+    /** Continues the start after a lookup, unless the stream has ended meanwhile. */
+    private <T> void whenFound(CompletableFuture<T> lookup, Consumer<T> next) {
+        LoopFutures.finish(
+                here.loop(),
+                LoopFutures.onLoopUnlessDone(here.loop(), lookup),
+                found -> {
+                    if (state == State.STARTING) {
+                        next.accept(found);
+                    }
+                },
+                why -> end(why.code(), why.getMessage()));
+    }
+
+    private void join(SubscribeStart start, Collection<TopicView> found) {
+        begin(found, List.of());
         delivery = new Delivery(gateway, here, credit, List.of(), this);
-        group = new GroupPlace(here, start, delivery, this);
+        group = new GroupPlace(here, start, topics, delivery, this);
         group.join();
     }
 
-    private void resolve(SubscriptionPlan plan) {
-        plan.resolve(here.offsets())
-                .whenComplete((readings, failed) -> here.loop().run(() -> {
-                    if (state == State.STARTING && failed == null) {
-                        open(plan, readings);
-                    } else if (state == State.STARTING) {
-                        end(ErrorCode.UNKNOWN, "the positions were not found: " + failed);
-                    }
-                }));
+    private void resolve(SubscribeStart start, Map<String, TopicView> found) {
+        List<SubscriptionPlan> plans = new ArrayList<>();
+        topics.split(start).forEach((name, alone) -> plans.add(new SubscriptionPlan(alone, found.get(name))));
+        int partitions =
+                plans.stream().mapToInt(SubscriptionPlan::partitionCount).sum();
+        if (plans.size() > 1 && partitions > GatewayLimits.PARTITIONS_MAX) {
+            end(
+                    ErrorCode.INVALID_REQUEST,
+                    "the topics have " + partitions + " partitions, and a stream reads at most "
+                            + GatewayLimits.PARTITIONS_MAX + "; use several streams");
+            return;
+        }
+        whenFound(
+                LoopFutures.all(
+                        plans.stream().map(plan -> plan.resolve(here.offsets())).toList()),
+                readings -> open(plans, readings.stream().flatMap(List::stream).toList()));
     }
 
-    private void open(SubscriptionPlan plan, List<PartitionReading> readings) {
-        state = State.OPEN;
-        SubscribeStarted.Builder started = SubscribeStarted.newBuilder()
-                .setReadCommitted(readCommitted)
-                .setTopicId(ByteString.copyFrom(plan.topic().id().toBytes()));
-        readings.forEach(reading -> started.addPartitions(started(reading)));
-        link.send(SubscribeResponse.newBuilder().setStarted(started).build());
-        plan.problems().forEach((partition, why) -> onEnded(new TopicPartition(topic, partition), -1, why));
+    private void open(List<SubscriptionPlan> plans, List<PartitionReading> readings) {
+        begin(plans.stream().map(SubscriptionPlan::topic).toList(), readings);
+        for (SubscriptionPlan plan : plans) {
+            plan.problems()
+                    .forEach((index, why) ->
+                            onEnded(new TopicPartition(plan.topic().name(), index), -1, why));
+        }
         delivery = new Delivery(gateway, here, credit, readings, this);
         delivery.pump();
     }
 
+    private void begin(Collection<TopicView> found, List<PartitionReading> readings) {
+        state = State.OPEN;
+        SubscribeStarted.Builder started =
+                SubscribeStarted.newBuilder().setReadCommitted(readCommitted).setFiltered(!filter.matchesAll());
+        for (TopicView topic : found) {
+            ByteString id = ByteString.copyFrom(topic.id().toBytes());
+            started.putTopicIds(topic.name(), id).setTopicId(found.size() == 1 ? id : ByteString.EMPTY);
+        }
+        readings.forEach(reading -> started.addPartitions(started(reading)));
+        link.send(SubscribeResponse.newBuilder().setStarted(started).build());
+    }
+
     private static PartitionStarted started(PartitionReading reading) {
         return PartitionStarted.newBuilder()
+                .setTopic(reading.partition().topic())
                 .setPartition(reading.partition().partition())
                 .setOffset(reading.next())
                 .setStopOffset(reading.stopOffset() == PartitionReading.NEVER ? -1 : reading.stopOffset())
@@ -237,6 +274,19 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     }
 
     @Override
+    public RecordMatcher filter() {
+        return filter;
+    }
+
+    @Override
+    public void onSkipped(RecordsSkipped skipped) {
+        link.send(SubscribeResponse.newBuilder().setSkipped(skipped).build());
+        if (group != null) {
+            group.commitSkipped();
+        }
+    }
+
+    @Override
     public void onRecords(RecordsMessage records) {
         link.send(group == null ? records.response() : records.with(group.ownerFields(records.partition())));
         if (group != null) {
@@ -276,6 +326,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     @Override
     public void onPumped() {
         if (state == State.OPEN && group == null && (delivery.isOver() || (halfClosed && !credit.any()))) {
+            delivery.reportSkips();
             cleanUp(ErrorCode.NONE);
             link.close();
         }
@@ -296,10 +347,16 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     }
 
     @Override
-    public void onTaken(Collection<Integer> partitions) {
-        link.send(SubscribeResponse.newBuilder()
-                .setTaken(PartitionsTaken.newBuilder().addAllPartitions(partitions))
-                .build());
+    public void onTaken(List<TopicPartition> partitions) {
+        Map<String, PartitionsTaken.Builder> taken = new TreeMap<>();
+        for (TopicPartition each : partitions) {
+            taken.computeIfAbsent(
+                            each.topic(), topic -> PartitionsTaken.newBuilder().setTopic(topic))
+                    .addPartitions(each.partition());
+        }
+        taken.values()
+                .forEach(ofTopic -> link.send(
+                        SubscribeResponse.newBuilder().setTaken(ofTopic).build()));
     }
 
     @Override

@@ -14,12 +14,14 @@ import io.lograft.proto.v1.Position;
 import io.lograft.proto.v1.SubscribeStart;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** From what a subscriber asks for to where each partition begins and ends. Owned by the stream's loop. */
+/** From what a subscriber asks for to where each partition of one topic begins and ends. Owned by the stream's loop. */
 final class SubscriptionPlan {
     private static final long LOOKUP_TIMEOUT_MS = 10_000;
     private static final int RACK_CHARS_MAX = 249;
@@ -65,7 +67,7 @@ final class SubscriptionPlan {
     }
 
     /** Why a start is refused; null if it is not. */
-    static String malformed(SubscribeStart start) {
+    static String malformed(SubscribeStart start, SubscribedTopics topics) {
         if (start.getPartitionsCount() > GatewayLimits.PARTITIONS_MAX) {
             return "the start names " + start.getPartitionsCount() + " partitions; allowed: "
                     + GatewayLimits.PARTITIONS_MAX;
@@ -77,10 +79,11 @@ final class SubscriptionPlan {
                 && (start.getReadCommitted() || start.getGroup().getTransactional())) {
             return "the start sets read_uncommitted, and also read_committed or a transactional group; choose one";
         }
-        Map<Integer, PartitionStart> seen = new HashMap<>();
+        Set<List<Object>> seen = new HashSet<>();
         String problem = positions(start.hasStart(), start.getStart(), start.hasStop(), start.getStop());
         for (PartitionStart wanted : start.getPartitionsList()) {
-            if (seen.put(wanted.getPartition(), wanted) != null) {
+            String topic = topics.resolve(wanted.getTopic(), "an entry of partitions");
+            if (!seen.add(List.of(topic, wanted.getPartition()))) {
                 return "the start names partition " + Integer.toUnsignedString(wanted.getPartition())
                         + " twice; name each once";
             }
@@ -145,6 +148,10 @@ final class SubscriptionPlan {
 
     TopicView topic() {
         return topic;
+    }
+
+    int partitionCount() {
+        return starts.size();
     }
 
     /** Partitions that cannot be read, with the reason. */

@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
+import io.lograft.base.text.Values;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.Acknowledgement;
@@ -225,6 +226,11 @@ final class TransactionPlan {
                 if (each.getPartition() < 0 || each.getOffset() < 0 || each.getOffset() == Long.MAX_VALUE) {
                     throw invalid("an acknowledgement has partition " + Integer.toUnsignedString(each.getPartition())
                             + " and offset " + each.getOffset() + "; use those of a received record");
+                }
+                if (!each.getTopic().isEmpty() && !each.getTopic().equals(consumed.getTopic())) {
+                    throw invalid(
+                            "an acknowledgement of topic " + Values.shown(each.getTopic()) + " is in the entry for "
+                                    + Values.shown(consumed.getTopic()) + "; give each topic its own entry");
                 }
             }
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
@@ -25,13 +26,16 @@ import io.lograft.proto.v1.PartitionStart;
 import io.lograft.proto.v1.PartitionStarted;
 import io.lograft.proto.v1.Position;
 import io.lograft.proto.v1.ReceivedRecord;
+import io.lograft.proto.v1.RecordFilter;
 import io.lograft.proto.v1.SubscribeAcknowledge;
 import io.lograft.proto.v1.SubscribeGroup;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import io.lograft.proto.v1.SubscribeStart;
 import io.lograft.server.FakeCoordinator;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -380,6 +384,134 @@ class GroupSubscribeTest {
         assertEquals(offsets(0, 10), delivered(subscriber, 0));
     }
 
+    @Test
+    void skippedRecordsAreCommittedButNeverPastAnUnacknowledgedOne() {
+        writeKeys("other", "wanted", "other", "wanted", "other", "other");
+        var subscriber = subscribe(filtered(start()));
+        assign(List.of(0), offset(0, 0));
+        awaitSkipReport();
+        assertEquals(List.of(1L, 3L), delivered(subscriber, 0));
+        assertEquals(List.of("released 1"), heard());
+
+        acknowledge(subscriber, 0, 1);
+        acknowledge(subscriber, 0, 3);
+        writeKeys("other", "other");
+        awaitSkipReport();
+
+        assertEquals(List.of("released 1", "commit [2]", "commit [6]", "commit [8]"), heard());
+    }
+
+    @Test
+    void aPartitionOfSkippedRecordsIsCommittedAndReleasedAtOnce() {
+        subscribe(filtered(start()));
+        assign(List.of(0), offset(0, 0));
+        writeKeys("other", "other");
+
+        assign(List.of());
+
+        assertEquals(List.of("released 1", "commit [2]", "released 2"), heard());
+    }
+
+    @Test
+    void aRecordAfterALongQuietTimeGetsTheWholeLimitOnSilence() {
+        var subscriber = subscribe(filtered(start()));
+        assign(List.of(0), offset(0, 0));
+        bench.scheduler.runFor(2 * GroupPlace.SILENCE_MS);
+
+        writeKeys("wanted");
+        bench.scheduler.runFor(GroupPlace.SILENCE_MS - 10_000);
+        assertNull(subscriber.closed);
+        bench.scheduler.runFor(GroupPlace.SILENCE_MS / 5);
+        assertEquals(ErrorCode.TIMED_OUT, subscriber.closed.code());
+    }
+
+    @Test
+    void aTruncationLowersACommitOfSkippedRecords() {
+        var subscriber = subscribe(filtered(start()));
+        assign(List.of(0), offset(0, 0));
+        writeKeys("other", "other", "other");
+        awaitSkipReport();
+
+        bench.partition(topic, 0).truncate(1);
+        writeKeys("wanted");
+        awaitSkipReport();
+
+        assertEquals(List.of("released 1", "commit [3]", "commit [1]"), heard());
+        assertEquals(List.of(1L), delivered(subscriber, 0));
+    }
+
+    @Test
+    void aTransactionalSubscriberGetsNothingWhileSkippedRecordsAreBeingCommitted() {
+        writeKeys("wanted", "other", "other");
+        var subscriber = subscribe(filtered(transactional()));
+        assign(List.of(0), offset(0, 0));
+        awaitSkipReport();
+        assertEquals(List.of("released 1"), heard());
+
+        acknowledge(subscriber, 0, 0);
+        bench.scheduler.runFor(Skips.REPORT_MS);
+        assertEquals("commit [3]", lastHeard());
+        writeKeys("wanted");
+        assertEquals(List.of(0L), delivered(subscriber, 0));
+
+        answerCommits();
+        assertEquals(List.of(0L, 3L), delivered(subscriber, 0));
+        acknowledge(subscriber, 0, 3);
+        awaitSkipReport();
+        assertEquals(List.of("released 1", "commit [3]"), heard(), "only transactions commit delivered records");
+    }
+
+    @Test
+    void aMemberReadsSeveralTopicsAndAcknowledgesEachByName() {
+        TopicIdPartition other = new TopicIdPartition(bench.createTopic("gates", 1), 0);
+        write(0, 5);
+        append(bench.partition(other.topicId(), 0), null);
+        var subscriber = subscribe(start().clearTopic().addTopics("gates").addTopics("flights"));
+        assertEquals(
+                List.of("flights", "gates"),
+                coordinator.last().start.subscription().topics());
+        assignIds(List.of(new TopicIdPartition(topic, 0), other), offset(0, 3), new GroupOffset(other, 0, -1, "", 0));
+        assertEquals(Set.of(3L, 4L, 0L), Set.copyOf(delivered(subscriber, 0)));
+
+        assign(List.of());
+        assertEquals(
+                List.of("flights", "gates"),
+                subscriber.heard.stream()
+                        .filter(SubscribeResponse::hasTaken)
+                        .map(response -> response.getTaken().getTopic())
+                        .toList());
+        acknowledge(subscriber, Acknowledgement.newBuilder().setTopic("gates").setOffset(4));
+        acknowledge(subscriber, Acknowledgement.newBuilder().setTopic("flights").setOffset(4));
+        assertEquals(List.of("released 1", "commit [5]"), heard());
+        acknowledge(subscriber, Acknowledgement.newBuilder().setTopic("gates").setOffset(0));
+        assertEquals(List.of("released 1", "commit [5]", "commit [1]", "released 2"), heard());
+
+        acknowledge(subscriber, 0, 4);
+        assertEquals(ErrorCode.INVALID_REQUEST, subscriber.closed.code());
+    }
+
+    private static SubscribeStart.Builder filtered(SubscribeStart.Builder start) {
+        return start.setFilter(RecordFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("wanted")));
+    }
+
+    private void awaitSkipReport() {
+        bench.scheduler.runFor(2 * Skips.REPORT_MS);
+        answerCommits();
+    }
+
+    private void writeKeys(String... keys) {
+        for (String key : keys) {
+            append(bench.partition(topic, 0), key.getBytes(StandardCharsets.UTF_8));
+        }
+        write(0, 0);
+    }
+
+    private static void append(FakePartition partition, byte[] key) {
+        BatchBuilder builder = new BatchBuilder(100, 1_000);
+        builder.tryAppend(1, key, new byte[1], List.of());
+        partition.append(builder.build(-1, (short) -1, -1));
+    }
+
     private void assertRefused(SubscribeStart.Builder start) {
         var subscriber = bench.<SubscribeRequest, SubscribeResponse>open(1, Rpc.SUBSCRIBE);
         subscriber.say(SubscribeRequest.newBuilder().setStart(start).build());
@@ -417,19 +549,21 @@ class GroupSubscribeTest {
 
     /** The group lets the newest member in, if it is not, and says all that it may read. */
     private void assign(List<Integer> partitions, GroupOffset... offsets) {
+        assignIds(
+                partitions.stream()
+                        .map(index -> new TopicIdPartition(topic, index))
+                        .toList(),
+                offsets);
+    }
+
+    private void assignIds(List<TopicIdPartition> partitions, GroupOffset... offsets) {
         bench.on(1, () -> {
             FakeCoordinator.Member member = coordinator.last();
             if (joined != member) {
                 joined = member;
                 member.listener.onJoined(10_000, "range");
             }
-            member.listener.onAssignment(new MemberAssignment(
-                    ++assignments,
-                    groupEpoch,
-                    partitions.stream()
-                            .map(index -> new TopicIdPartition(topic, index))
-                            .toList(),
-                    List.of(offsets)));
+            member.listener.onAssignment(new MemberAssignment(++assignments, groupEpoch, partitions, List.of(offsets)));
         });
         answerCommits();
     }
@@ -440,11 +574,14 @@ class GroupSubscribeTest {
 
     private void acknowledge(
             GatewayBench.Conversation<SubscribeRequest, SubscribeResponse> subscriber, int partition, long offset) {
+        acknowledge(
+                subscriber, Acknowledgement.newBuilder().setPartition(partition).setOffset(offset));
+    }
+
+    private void acknowledge(
+            GatewayBench.Conversation<SubscribeRequest, SubscribeResponse> subscriber, Acknowledgement.Builder record) {
         subscriber.say(SubscribeRequest.newBuilder()
-                .setAcknowledge(SubscribeAcknowledge.newBuilder()
-                        .addRecords(Acknowledgement.newBuilder()
-                                .setPartition(partition)
-                                .setOffset(offset)))
+                .setAcknowledge(SubscribeAcknowledge.newBuilder().addRecords(record))
                 .build());
         answerCommits();
     }
@@ -465,9 +602,7 @@ class GroupSubscribeTest {
 
     private void write(int partition, int count) {
         for (int i = 0; i < count; i++) {
-            BatchBuilder builder = new BatchBuilder(100, 1_000);
-            builder.tryAppend(1, null, new byte[1], List.of());
-            bench.partition(topic, partition).append(builder.build(-1, (short) -1, -1));
+            append(bench.partition(topic, partition), null);
         }
         bench.nodes.forEach(FakeNode::onCommit);
         bench.settle();

@@ -61,7 +61,7 @@ final class ConsumeFormat {
             paramLabel = "FILTER",
             description = {
                 "Print only matching records: key=TEXT (equals), value:TEXT (contains), value~REGEX (partial "
-                        + "match, RE2 syntax, linear time), header.NAME=TEXT. Put ! before the operator to negate it "
+                        + "match, RE2 syntax, linear time), header.NAME=TEXT, key^=TEXT (begins with). Put ! before the operator to negate it "
                         + "(value!:TEXT). If repeated, all filters must match."
             })
     private List<String> filters = new ArrayList<>();

@@ -1,25 +1,30 @@
 package io.lograft.cli.records;
 
+import com.google.protobuf.ByteString;
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.lograft.client.ConsumerRecord;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.proto.batch.RecordHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
  * Whether a record is wanted: {@code key=TEXT} (equal), {@code value:TEXT} (contains), {@code value~REGEX} (a match of an
- * RE2 expression somewhere in it), {@code header.NAME=TEXT}; with {@code !} before the operator, the opposite. Time grows
+ * RE2 expression somewhere in it), {@code header.NAME=TEXT}, {@code key^=TEXT} (begins with); with {@code !} before the operator, the opposite. Time grows
  * linearly with the record's size, whatever the text or expression is. Null equals, contains and matches nothing.
  */
 public final class RecordFilter implements Predicate<ConsumerRecord> {
     /** What a filter may be, for help and for refusals. */
     public static final String GRAMMAR = "FIELD=TEXT (equals), FIELD:TEXT (contains) or FIELD~REGEX (an RE2 expression"
-            + " matches part of it), with ! before the operator for the opposite; FIELD is key, value or header.NAME";
+            + " matches part of it), with ! before the operator for the opposite; FIELD is key, value or header.NAME. key^=TEXT selects the keys that begin with the text";
 
     private static final String HEADER = "header.";
     private static final String OPERATORS = "=:~";
+    private static final Pattern KEY_PREFIX = Pattern.compile("(?s)key(!?)\\^=(.*)");
 
     private final String field;
     private final Predicate<byte[]> test;
@@ -33,6 +38,16 @@ public final class RecordFilter implements Predicate<ConsumerRecord> {
 
     /** @throws IllegalArgumentException if the text is not understood */
     public static RecordFilter of(String text) {
+        Matcher prefix = KEY_PREFIX.matcher(text);
+        if (prefix.matches()) {
+            RecordMatcher matcher = new RecordMatcher(io.lograft.proto.v1.RecordFilter.newBuilder()
+                    .setKeyPrefix(ByteString.copyFromUtf8(prefix.group(2)))
+                    .build());
+            return new RecordFilter(
+                    "key",
+                    key -> matcher.matches(() -> key, List::of),
+                    prefix.group(1).isEmpty());
+        }
         int operator = operator(text);
         boolean opposite = operator > 0 && text.charAt(operator - 1) == '!';
         String field = operator < 0 ? text : text.substring(0, opposite ? operator - 1 : operator);

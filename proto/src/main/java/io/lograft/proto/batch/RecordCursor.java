@@ -84,6 +84,11 @@ public final class RecordCursor implements KeyedRecords {
         return this;
     }
 
+    /** Whether the batch has a further record. */
+    public boolean hasNext() {
+        return remaining > 0;
+    }
+
     /** Moves to the next record; false after the last one. */
     @Override
     public boolean next() {

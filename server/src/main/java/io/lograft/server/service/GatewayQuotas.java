@@ -14,6 +14,7 @@ import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.SubscribeResponse;
 import org.jspecify.annotations.NullMarked;
 
 /** A port for the gateway's services that counts their messages against the caller's quota, on the node where they enter. */
@@ -51,7 +52,7 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
                 if (refusal != null) {
                     return LinkHandler.refusing(throttled, refusal.code(), refusal.message());
                 }
-                throttled.onSent(message -> broker.quotas().onFetched(caller, size(message)));
+                throttled.onSent(message -> broker.quotas().onFetched(caller, size(message) + skippedBytes(message)));
                 throttled.fetchesFor(caller, broker.quotas());
                 return throttled.serve(acceptor.accept(throttled, peer, loop));
             }
@@ -72,5 +73,12 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
 
     private static int size(Object message) {
         return ((MessageLite) message).getSerializedSize();
+    }
+
+    /** The node has read what a filter skips. */
+    private static long skippedBytes(Object message) {
+        return message instanceof SubscribeResponse response
+                ? response.getSkipped().getBytes()
+                : 0;
     }
 }

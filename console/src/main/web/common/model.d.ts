@@ -18,6 +18,8 @@ export interface TopicDetail { name: string; partitions: Partition[] }
 export interface Setting { name: string; value: string; defaultValue: string; description: string; source: string; readOnly: boolean }
 
 export interface Message {
+  /** Only in a search of several topics. */
+  topic?: string;
   partition: number;
   bytes: number;
   truncated: boolean;

@@ -20,20 +20,32 @@ const ISOLATIONS = [['', 'Committed only'], ['read_uncommitted', 'Also uncommitt
 
 const UNCOMMITTED = 'Choose “Also uncommitted” to include the records of open and aborted transactions.';
 
-const linked = () => ({ from: parameter('from') || 'newest', at: parameter('at'), partition: parameter('partition'), filter: parameter('filter'), isolation: parameter('isolation') });
+const TOPICS_MAX = 10;
+
+const linked = () => ({
+  from: parameter('from') || 'newest', at: parameter('at'), partition: parameter('partition'), filter: parameter('filter'), isolation: parameter('isolation'),
+  keyPrefix: parameter('keyPrefix'), header: parameter('header'), also: parameter('also'),
+});
+
+/** @param {string} topic @param {string} also further names, with commas or spaces between them */
+function topicsOf(topic, also) {
+  const topics = [...new Set([topic, ...also.split(/[\s,]+/).filter(Boolean)])];
+  if (topics.length > TOPICS_MAX) throw invalid(`The search names ${topics.length} topics. Name at most ${TOPICS_MAX}.`);
+  return topics;
+}
 
 /** @param {string | undefined} base64 @param {Decoded | undefined} decoded */
 const line = (base64, decoded) => (base64 === undefined ? muted('null') : decoded?.json?.slice(0, 300) ?? preview(base64));
 
 /** @param {Message} message @param {(side: 'key' | 'value') => Decoded | undefined} decodedOf @param {() => void} close */
-function details({ partition, record, bytes, truncated }, decodedOf, close) {
+function details({ topic, partition, record, bytes, truncated }, decodedOf, close) {
   /** @param {string} title @param {string | undefined} base64 @param {Decoded} [decoded] */
   const block = (title, base64, decoded) => {
     if (decoded?.json) return [h('h3', [`${title} `, badge(decoded.schema ?? '', 'plain')]), h('pre', { tabindex: 0, class: 'JSON' }, indent(decoded.json))];
     const { kind, text } = base64 === undefined ? { kind: 'null', text: '' } : formatted(base64, truncated);
     return [h('h3', [`${title} `, badge(kind, 'plain')]), text && h('pre', { tabindex: 0, class: kind }, text), decoded?.problem && muted(`Not decoded: ${decoded.problem}`)];
   };
-  return card(`Partition ${partition}, offset ${record.offset}`, [
+  return card(`${topic ? `Topic ${topic}, partition` : 'Partition'} ${partition}, offset ${record.offset}`, [
     muted(`${time(Number(record.timestampMs))} · ${size(bytes)}`),
     truncated && notice('This record is shortened. `lograft consume` prints all of it.', 'warn'),
     block('Key', record.key, decodedOf('key')),
@@ -43,10 +55,13 @@ function details({ partition, record, bytes, truncated }, decodedOf, close) {
 }
 
 /** @param {Message} message */
-const address = (message) => `${message.partition}-${message.record.offset}`;
+const address = (message) => `${message.partition}-${message.record.offset}${message.topic ? `@${message.topic}` : ''}`;
 
 /** @param {Message} message @param {string} name */
 const deadLetterField = ({ record }, name) => preview(record.headers.findLast((header) => header.name === `__dlq.errors.${name}`)?.value ?? '');
+
+/** @type {Column<Message>} */
+const TOPIC_COLUMN = { title: 'Topic', class: 'key', cell: (message) => message.topic ?? '' };
 
 /** @type {Column<Message>[]} */
 const DEAD_LETTER_COLUMNS = [
@@ -67,20 +82,20 @@ function useOpenRecord(topic, shown) {
   watch(() => parameter('record'), (wanted) => task.run(async (signal) => {
     message.value = shown().find((each) => address(each) === wanted) ?? null;
     if (!wanted || message.value) return;
-    const [, partition, at] = /^(\d+)-(\d+)$/.exec(wanted) ?? [];
+    const [, partition, at, named] = /^(\d+)-(\d+)(?:@(.+))?$/.exec(wanted) ?? [];
     if (!at) throw invalid(`The link names the record ${wanted}. Write PARTITION-OFFSET.`);
-    const { messages: [first], warnings, end } = await readPage({ topic, partition, at, from: 'offset', limit: 1, isolation: parameter('isolation') }, null, signal);
-    if (!first || address(first) !== wanted) {
+    const { messages: [first], warnings, end } = await readPage({ topic: named ?? topic, partition, at, from: 'offset', limit: 1, isolation: parameter('isolation') }, null, signal);
+    if (!first || address({ ...first, topic: named }) !== wanted) {
       throw invalid(end?.unread ? warnings[0] : `Partition ${partition} has no record at offset ${at}. It may be deleted, compacted or uncommitted.`);
     }
-    message.value = first;
+    message.value = { ...first, topic: named };
   }), { immediate: true });
   return { task, message };
 }
 
 /** @param {string} topic @param {() => number} produced changes when this page has produced a record */
 export function messageBrowser(topic, produced) {
-  const values = reactive({ from: '', offset: '', time: '', partition: '', filter: '', isolation: '' });
+  const values = reactive({ from: '', offset: '', time: '', partition: '', filter: '', isolation: '', keyPrefix: '', header: '', also: '' });
   const { task, found, age, ...pages } = useSearch();
   const typing = useTask();
   const open = useOpenRecord(topic, () => found.messages);
@@ -89,16 +104,19 @@ export function messageBrowser(topic, produced) {
   const isStale = () => found.tailing && found.end !== null && (age.late || task.error !== null);
 
   function search() {
-    const { from, at, partition, filter, isolation } = linked();
-    Object.assign(values, { from, partition, filter, isolation, offset: from === 'offset' ? at : '', time: from === 'time' ? time(Number(at)).slice(0, 19).replace(' ', 'T') : '' });
-    pages.start({ topic, ...linked() });
+    const { also, ...query } = linked();
+    const { at, ...shown } = query;
+    const { from } = shown;
+    Object.assign(values, { ...shown, also, offset: from === 'offset' ? at : '', time: from === 'time' ? time(Number(at)).slice(0, 19).replace(' ', 'T') : '' });
+    void typing.run(async () => pages.start(topicsOf(topic, also), query));
   }
 
   const key = () => JSON.stringify(linked());
   const submit = () => typing.run(async () => {
     const before = key();
     const at = values.from === 'time' ? utcTime(values.time) : values.from === 'offset' ? whole('Offset', values.offset, 0, OFFSET_MAX) : '';
-    setParameters({ from: values.from, at, partition: whole('Partition', values.partition, 0), filter: values.filter, isolation: values.isolation, record: '' });
+    const { from, filter, isolation, keyPrefix, header, also } = values;
+    setParameters({ from, at, partition: whole('Partition', values.partition, 0), filter, isolation, keyPrefix, header, also, record: '' });
     if (key() === before) search();
   });
   watch(key, search, { immediate: true });
@@ -121,18 +139,20 @@ export function messageBrowser(topic, produced) {
     if (end.heldBack) return empty('Some records are held back', `The search ended at an open transaction. ${UNCOMMITTED}`);
     if (end.encoded) return empty('No match in the stored bytes', 'The decoded form of a record may still contain this text.');
     if (found.cursors.length > 1) return empty('No further records', 'The search has reached its end.');
-    const { filter, isolation } = linked();
+    const { filter, isolation, keyPrefix, header } = linked();
     if (end.offsets && !end.scanned) {
       return isolation
         ? empty('No records', `The search covered ${count(end.offsets, 'offset')}, and found only transaction markers or the gaps of compaction.`)
         : empty('No committed records', `The search covered ${count(end.offsets, 'offset')}, and found only aborted records, transaction markers or the gaps of compaction. ${UNCOMMITTED}`);
     }
+    if (keyPrefix || header) return empty('No record matches', `The search has read everything from its start, and no ${isolation ? '' : 'committed '}record meets all conditions.`);
     if (filter) return empty('No record matches', `The search has read everything from its start, and no ${isolation ? '' : 'committed '}record contains this text.`);
     return empty('No records', linked().at || linked().partition ? 'There are none to show from this start.' : 'There are none yet, or all were deleted.');
   }
 
   const results = () => table('Messages', found.messages, [
     { title: 'Time', cell: (message) => button(time(Number(message.record.timestampMs)), () => setParameters({ record: address(message) }), { class: 'link' }) },
+    ...(found.messages.some((message) => message.topic) ? [TOPIC_COLUMN] : []),
     { title: 'Partition', class: 'number', cell: (message) => String(message.partition) },
     { title: 'Offset', class: 'number', cell: (message) => message.record.offset },
     ...(!open.message.value && found.messages.some((message) => deadLetterField(message, 'group')) ? DEAD_LETTER_COLUMNS : []),
@@ -152,6 +172,9 @@ export function messageBrowser(topic, produced) {
       values.from === 'time' && timeInput(values),
       numberInput('Partition', values, 'partition', { placeholder: 'All' }),
       input('Contains', values, 'filter', { type: 'search', maxlength: 200, placeholder: 'Text in key, value or header' }),
+      input('Key prefix', values, 'keyPrefix', { maxlength: 200 }),
+      input('Header', values, 'header', { maxlength: 200, placeholder: 'NAME or NAME=VALUE' }),
+      input('Also in', values, 'also', { placeholder: 'Further topics' }),
       select('Transactions', values, 'isolation', ISOLATIONS),
       h('button', { class: 'primary' }, values.from === 'tail' ? 'Start tail' : 'Search'),
       (task.busy || found.tailing) && button('Stop', pages.stop),

@@ -28,6 +28,52 @@ export async function readPage(query, next, signal, onProgress) {
   return page;
 }
 
+/** Interleaves lists by time, and keeps the order of each. @param {Message[][]} lists @param {boolean} newestFirst */
+function merged(lists, newestFirst) {
+  /** @param {Message[]} list */
+  const rank = ([first]) => Number(first.record.timestampMs) * (newestFirst ? -1 : 1);
+  /** @type {Message[]} */
+  const all = [];
+  for (let open = lists.filter((list) => list.length); open.length; open = open.filter((list) => list.length)) {
+    all.push(...open.reduce((best, list) => (rank(list) < rank(best) ? list : best)).splice(0, 1));
+  }
+  return all;
+}
+
+/** @param {SearchEnd[]} ends of the topics of one page @returns {SearchEnd} */
+function summed(ends) {
+  /** @param {'scanned' | 'remaining' | 'unread' | 'offsets' | 'heldBack' | 'encoded'} field */
+  const sum = (field) => ends.reduce((total, end) => total + end[field], 0);
+  return {
+    scanned: sum('scanned'), remaining: sum('remaining'), unread: sum('unread'), offsets: sum('offsets'), heldBack: sum('heldBack'), encoded: sum('encoded'),
+    more: ends.some((end) => end.more),
+    stoppedAfter: ends.find((end) => end.stoppedAfter)?.stoppedAfter ?? null,
+    topicId: ends.map((end) => end.topicId).join(),
+    next: JSON.stringify(ends.map((end) => end.next)),
+  };
+}
+
+/**
+ * A page to which each topic contributes an equal share. They are read in turn, so that a search keeps to one connection.
+ * @param {string[]} topics @param {Query} query @param {string | null} next @param {AbortSignal} signal @param {(scanned: number) => void} [onProgress]
+ */
+async function readTopics(topics, query, next, signal, onProgress) {
+  if (topics.length === 1) return readPage({ ...query, topic: topics[0] }, next, signal, onProgress);
+  /** @type {(string | undefined)[]} */
+  const cursors = JSON.parse(next ?? '[]');
+  const lists = [];
+  const warnings = [];
+  const ends = [];
+  for (const [index, topic] of topics.entries()) {
+    const before = summed(ends).scanned;
+    const page = await readPage({ ...query, topic, limit: Math.floor(LIMIT / topics.length) }, cursors[index] ?? null, signal, (scanned) => onProgress?.(before + scanned));
+    lists.push(page.messages.map((message) => ({ ...message, topic })));
+    warnings.push(...page.warnings.map((warning) => `${topic}: ${warning}`));
+    if (page.end) ends.push(page.end);
+  }
+  return { messages: merged(lists, query.from === 'newest' || query.from === 'new'), warnings, end: ends.length === topics.length ? summed(ends) : null };
+}
+
 export function useSearch() {
   const task = useTask();
   const age = useAge(TAIL_MS);
@@ -45,6 +91,8 @@ export function useSearch() {
   });
   /** @type {Query} */
   let query = {};
+  /** @type {string[]} */
+  let topics = [];
   let timer = 0;
 
   function stop() {
@@ -65,7 +113,7 @@ export function useSearch() {
   function turn(cursors) {
     reset(cursors);
     void task.run(async (signal) => {
-      const page = await readPage(query, cursors.at(-1) ?? null, signal, (scanned) => (found.scanned = scanned));
+      const page = await readTopics(topics, query, cursors.at(-1) ?? null, signal, (scanned) => (found.scanned = scanned));
       Object.assign(found, page, { scanned: page.end?.scanned, encoded: page.end?.encoded });
     });
   }
@@ -76,7 +124,7 @@ export function useSearch() {
     let own;
     await task.run(async (signal) => {
       own = signal;
-      const { messages, warnings, end } = await readPage({ ...query, from: 'new' }, found.end?.next ?? null, signal);
+      const { messages, warnings, end } = await readTopics(topics, { ...query, from: 'new' }, found.end?.next ?? null, signal);
       if (!end) return;
       if (found.end && found.end.topicId !== end.topicId) Object.assign(found, { messages: [], recreated: true });
       if (messages.length) found.messages = [...messages, ...found.messages].slice(0, LIMIT);
@@ -93,8 +141,9 @@ export function useSearch() {
     found,
     age,
     stop,
-    /** @param {Query} wanted */
-    start(wanted) {
+    /** @param {string[]} names @param {Query} wanted */
+    start(names, wanted) {
+      topics = names;
       query = wanted;
       if (wanted.from !== 'tail') return turn([null]);
       reset([]);

@@ -134,6 +134,9 @@ final class RecordSearch {
             scanned++;
             scannedBytes += record.getSerializedSize();
             scan.onRead(record.getOffset(), record.getSerializedSize());
+            if (!plan.selects(record)) {
+                continue;
+            }
             if (plan.filter().matches(record)) {
                 matched++;
                 // A search for an offset begins with that offset in every partition.

@@ -64,7 +64,7 @@ final class RecordTail implements LinkHandler<SubscribeResponse> {
         }
         for (ReceivedRecord record : message.getRecords().getRecordsList()) {
             scanned++;
-            if (plan.filter().matches(record)) {
+            if (plan.selects(record) && plan.filter().matches(record)) {
                 matches.offer(message.getRecords().getPartition(), record, scanned);
             }
         }

@@ -1,5 +1,6 @@
 package io.lograft.console.api;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
@@ -7,8 +8,12 @@ import io.lograft.base.text.Values;
 import io.lograft.client.Admin;
 import io.lograft.client.OffsetAndTimestamp;
 import io.lograft.client.TopicDescription;
+import io.lograft.client.core.RecordMatcher;
 import io.lograft.diagnostics.lag.LogRanges;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.PartitionStart;
+import io.lograft.proto.v1.ReceivedRecord;
+import io.lograft.proto.v1.RecordFilter;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeStart;
 import java.util.ArrayList;
@@ -22,6 +27,7 @@ import java.util.stream.Collectors;
  *
  * @param partition -1 for all
  * @param at the offset or time to start from
+ * @param selection the conditions on the key's prefix and on headers
  * @param cursor where an earlier page ended
  */
 record SearchPlan(
@@ -30,6 +36,7 @@ record SearchPlan(
         String from,
         long at,
         TextFilter filter,
+        RecordMatcher selection,
         int limit,
         boolean readCommitted,
         Cursor cursor) {
@@ -77,7 +84,8 @@ record SearchPlan(
     }
 
     static SearchPlan of(Query query, String body) {
-        String from = query.only("topic", "partition", "from", "at", "filter", "limit", "isolation")
+        String from = query.only(
+                        "topic", "partition", "from", "at", "filter", "keyPrefix", "header", "limit", "isolation")
                 .choice("from", "newest", "earliest", "offset", "time", "new", "tail");
         String filter = query.optional("filter");
         if (filter.length() > FILTER_LENGTH_MAX) {
@@ -89,9 +97,36 @@ record SearchPlan(
                 from,
                 from.equals("offset") || from.equals("time") ? query.number("at", 0, Long.MAX_VALUE) : 0,
                 new TextFilter(filter),
+                selection(query),
                 (int) query.number("limit", 1, LIMIT_MAX, 50),
                 query.choice("isolation", "read_committed", "read_uncommitted").equals("read_committed"),
                 Cursor.parse(body));
+    }
+
+    /** A header is NAME or NAME=VALUE. */
+    private static RecordMatcher selection(Query query) {
+        RecordFilter.Builder filter =
+                RecordFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8(query.optional("keyPrefix")));
+        for (String header : query.values().getOrDefault("header", List.of())) {
+            String[] parts = header.split("=", 2);
+            if (parts.length == 2) {
+                filter.addHeadersBuilder().setName(parts[0]).addValues(ByteString.copyFromUtf8(parts[1]));
+            } else if (!header.isEmpty()) {
+                filter.addHeadersBuilder().setName(header);
+            }
+        }
+        return new RecordMatcher(filter.build());
+    }
+
+    /** Applied here and not by the gateway, because a search counts and bounds the records that it reads. */
+    boolean selects(ReceivedRecord record) {
+        return selection.matches(
+                () -> record.hasKey() ? record.getKey().toByteArray() : null,
+                () -> record.getHeadersList().stream()
+                        .map(header -> new RecordHeader(
+                                header.getName(),
+                                header.hasValue() ? header.getValue().toByteArray() : null))
+                        .toList());
     }
 
     boolean isTail() {

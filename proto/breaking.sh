@@ -7,14 +7,16 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 
 buf=$PWD/node_modules/.bin/buf
 protos=src/main/protobuf
+# Releases up to 0.2.0 lack these options. Go had no default, and the others have their default values.
+added_options='"FILE_SAME_GO_PACKAGE","FILE_SAME_CSHARP_NAMESPACE","FILE_SAME_PHP_NAMESPACE","FILE_SAME_RUBY_PACKAGE"'
 # Usage: rules CATEGORY IGNORED_PACKAGE...
 rules() {
   local ignored=""
   for package in "${@:2}"; do
     ignored="$ignored${ignored:+,}\"$protos/lograft/$package\""
   done
-  printf '{"version":"v2","modules":[{"path":"%s"}],"breaking":{"use":["%s"],"ignore":[%s]}}' \
-    "$protos" "$1" "$ignored"
+  printf '{"version":"v2","modules":[{"path":"%s"}],"breaking":{"use":["%s"],"except":[%s],"ignore":[%s]}}' \
+    "$protos" "$1" "$added_options" "$ignored"
 }
 
 [ -x "$buf" ] || { echo "proto: no $buf; run: npm ci --prefix proto" >&2; exit 1; }

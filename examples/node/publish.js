@@ -7,26 +7,25 @@
 
 const { parseArgs } = require('node:util');
 const { setTimeout: sleep } = require('node:timers/promises');
+const { status } = require('@grpc/grpc-js');
 const { Nodes } = require('./nodes');
 
 const PAUSE_MS = 100;
+const RETRIABLE = [status.UNAVAILABLE, status.RESOURCE_EXHAUSTED, status.DEADLINE_EXCEEDED];
 
 async function untilAnswered(nodes, patienceMs, attempt) {
   const deadline = Date.now() + patienceMs;
   for (;;) {
     let reason;
     try {
-      const { producer, errors } = await attempt();
-      if (errors.length === 0) {
-        return producer;
-      }
-      const final = errors.find((error) => !error.retriable);
+      const { producer, statuses = [] } = await attempt();
+      const final = statuses.find(({ error }) => error && !error.retriable)?.error;
       if (final) {
-        throw Object.assign(new Error(`${final.code}: ${final.message}`), { final: true });
+        throw new Error(`${final.code}: ${final.message}`);
       }
-      reason = errors[0].message;
+      return producer;
     } catch (failed) {
-      if (failed.final) {
+      if (!RETRIABLE.includes(failed.code)) {
         throw failed;
       }
       reason = failed.message;
@@ -41,18 +40,12 @@ async function untilAnswered(nodes, patienceMs, attempt) {
 }
 
 function openProducer(nodes, topic, patienceMs) {
-  return untilAnswered(nodes, patienceMs, async () => {
-    const answer = await nodes.call('OpenProducer', { topic }, 5_000);
-    return { producer: answer.producer, errors: answer.error ? [answer.error] : [] };
-  });
+  return untilAnswered(nodes, patienceMs, () => nodes.call('OpenProducer', { topic }, 5_000));
 }
 
 /** Sends the request until all its records are written; returns the producer for the next one. */
 function publish(nodes, request, patienceMs) {
-  return untilAnswered(nodes, patienceMs, async () => {
-    const answer = await nodes.call('Publish', request, 12_000);
-    return { producer: answer.producer, errors: answer.statuses.map((status) => status.error).filter(Boolean) };
-  });
+  return untilAnswered(nodes, patienceMs, () => nodes.call('Publish', request, 12_000));
 }
 
 async function main() {

@@ -9,7 +9,7 @@ import queue
 import sys
 import time
 
-from nodes import Nodes
+from nodes import Nodes, reason_to_retry
 
 import grpc
 from lograft.v1 import error_code_pb2 as errors
@@ -34,14 +34,9 @@ def call(nodes, method, request):
     deadline = time.monotonic() + PATIENCE_S
     while True:
         try:
-            response = getattr(nodes.messaging, method)(request, timeout=12)
-            if response.HasField("producer"):
-                return response
-            if not response.error.retriable:
-                sys.exit(f"copy_once.py: {response.error.message}")
-            fail_over(nodes, deadline, response.error.message)
+            return getattr(nodes.messaging, method)(request, timeout=12)
         except grpc.RpcError as failed:
-            fail_over(nodes, deadline, failed.details())
+            fail_over(nodes, deadline, reason_to_retry(failed))
 
 
 def transaction(given, producer, batch):

@@ -18,6 +18,16 @@ OPTIONS = [
     ("grpc.http2.max_pings_without_data", 0),
 ]
 
+RETRIABLE = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED, grpc.StatusCode.DEADLINE_EXCEEDED)
+
+
+def reason_to_retry(failed):
+    """Describes a failed call, and exits if no retry can succeed."""
+    reason = f"{failed.code().name}: {failed.details()}"
+    if failed.code() not in RETRIABLE:
+        sys.exit(f"{os.path.basename(sys.argv[0])}: {reason}")
+    return reason
+
 
 class Nodes:
     def __init__(self, addresses):

@@ -9,7 +9,7 @@ import argparse
 import sys
 import time
 
-from nodes import Nodes
+from nodes import Nodes, reason_to_retry
 
 import grpc
 from lograft.v1 import error_code_pb2
@@ -21,14 +21,9 @@ PAUSE_S = 0.1
 def open_producer(nodes, topic, deadline):
     while True:
         try:
-            answer = nodes.messaging.OpenProducer(OpenProducerRequest(topic=topic), timeout=5)
-            if not answer.HasField("error"):
-                return answer.producer
-            if not answer.error.retriable:
-                sys.exit(f"publish.py: {answer.error.message}")
-            reason = answer.error.message
+            return nodes.messaging.OpenProducer(OpenProducerRequest(topic=topic), timeout=5).producer
         except grpc.RpcError as failed:
-            reason = f"{failed.code().name}: {failed.details()}"
+            reason = reason_to_retry(failed)
         try_again(nodes, deadline, reason)
 
 
@@ -40,12 +35,10 @@ def publish(nodes, request, deadline):
             errors = [status.error for status in answer.statuses if status.HasField("error")]
             if not errors:
                 return answer.producer
-            if not all(error.retriable for error in errors):
-                final = next(error for error in errors if not error.retriable)
-                sys.exit(f"publish.py: {error_code_pb2.ErrorCode.Name(final.code)}: {final.message}")
-            reason = errors[0].message
+            final = next(error for error in errors if not error.retriable)
+            sys.exit(f"publish.py: {error_code_pb2.ErrorCode.Name(final.code)}: {final.message}")
         except grpc.RpcError as failed:
-            reason = f"{failed.code().name}: {failed.details()}"
+            reason = reason_to_retry(failed)
         try_again(nodes, deadline, reason)
 
 

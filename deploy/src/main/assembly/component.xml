@@ -75,7 +75,7 @@
         <include>examples/node/.npmrc</include>
         <include>examples/node/*.json</include>
         <include>examples/node/*.proto</include>
-        <include>proto/src/main/protobuf/lograft/v1/*.proto</include>
+        <include>proto/src/main/protobuf/lograft/v1/*</include>
         <include>testdata/*</include>
       </includes>
     </fileSet>

@@ -16,7 +16,7 @@ final class Digests {
     static byte[] sha256(Message request) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            request.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            TraceContext.removeFrom(request).writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
             return digest.digest();
         } catch (IOException | NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);

@@ -78,7 +78,7 @@ public final class Gateway {
 
     private <Q, P> void serve(NetServer port, CallType<Q, P> type, CallAcceptor<Q, P> service) {
         port.serve(type, (request, peer, loop, reply) -> {
-            String full = on(loop).refusal(identity(peer));
+            String full = refusal(loop, peer);
             if (full == null) {
                 service.accept(request, peer, loop, reply);
             } else {
@@ -89,11 +89,16 @@ public final class Gateway {
 
     private <Q, P> void serve(NetServer port, StreamType<Q, P> type, StreamAcceptor<Q, P> service) {
         port.serve(type, (link, peer, loop) -> {
-            String full = on(loop).refusal(identity(peer));
+            String full = refusal(loop, peer);
             return full == null
                     ? service.accept(link, peer, loop)
                     : LinkHandler.refusing(link, ErrorCode.THROTTLED, full);
         });
+    }
+
+    /** Why this caller cannot have a client on this loop; null if it can. On the loop. */
+    String refusal(EventLoop loop, Peer peer) {
+        return on(loop).refusal(identity(peer));
     }
 
     /** The client of this loop and this caller's identity. On the loop. */

@@ -1,14 +1,22 @@
 package io.lograft.gateway;
 
+import io.lograft.base.Address;
 import io.lograft.base.Backoff;
+import io.lograft.base.CallType;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Net;
 import io.lograft.base.Rng;
 import io.lograft.base.WorkerPool;
 import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.client.core.AdminCalls;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.ConsumerSettings;
+import io.lograft.client.core.GroupCalls;
+import io.lograft.client.core.GroupListing;
 import io.lograft.client.core.GroupMember;
 import io.lograft.client.core.GroupSettings;
 import io.lograft.client.core.MetadataSettings;
@@ -18,6 +26,7 @@ import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.ProducerSettings;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TransactionCalls;
+import io.lograft.client.core.TransactionListing;
 import io.lograft.client.core.WaitListener;
 import io.lograft.client.core.queue.QueueMember;
 import io.lograft.proto.batch.BatchSizes;
@@ -30,6 +39,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** The client's logic for the callers of one loop with one principal. Owned by that loop. */
 final class LoopGateway {
@@ -151,6 +161,30 @@ final class LoopGateway {
     /** For the calls about one transactional ID. */
     TransactionCalls newTransactionCalls() {
         return new TransactionCalls(net, loop, metadata, rng);
+    }
+
+    GroupCalls groupCalls() {
+        return new GroupCalls(new AdminCalls(net, loop, metadata, BACKOFF, rng));
+    }
+
+    GroupListing groupListing() {
+        return new GroupListing(net, loop, metadata, BACKOFF, rng);
+    }
+
+    TransactionListing transactionListing() {
+        return new TransactionListing(net, loop, metadata, BACKOFF, rng);
+    }
+
+    /** One attempt of a call to a broker. */
+    <Q, P> CompletableFuture<P> callBroker(int broker, CallType<Q, P> type, Q request, long timeoutMs) {
+        return LoopFutures.onLoop(loop, metadata.connect(timeoutMs)).thenCompose(connected -> {
+            Address address = metadata.view().address(broker);
+            if (address == null) {
+                throw new LograftException(
+                        ErrorCode.UNREACHABLE, "this node knows no address of broker " + broker + "; retry");
+            }
+            return AdminCalls.once(net, loop, address, type, request, timeoutMs);
+        });
     }
 
     /** A consumer; its user closes it. */

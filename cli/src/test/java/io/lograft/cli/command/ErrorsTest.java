@@ -91,7 +91,7 @@ final class ErrorsTest {
 
                 Command line messages end with the code in parentheses; in Java, call `LograftException.code()`. Over gRPC, an error for one
                 record or partition is an `Error` in the response. An error for the whole call is the closest gRPC status, with the code's
-                number in the trailer `lograft-error-code`.
+                name in its [details](grpc-conventions.md#errors), and its number in the trailer `lograft-error-code`.
 
                 *Retry* shows whether the same request can succeed later. The Java client and the command line retry automatically until their
                 timeout. A *metadata refresh* finds the new leader; with `MessagingService` the node does this for you.

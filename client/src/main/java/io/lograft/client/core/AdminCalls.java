@@ -151,6 +151,24 @@ public final class AdminCalls {
         return attempts.result;
     }
 
+    /** One attempt at one node. */
+    public static <Q, P> CompletableFuture<P> once(
+            Net net, EventLoop loop, Address node, CallType<Q, P> type, Q request, long timeoutMs) {
+        CompletableFuture<P> result = new CompletableFuture<>();
+        net.call(node, type, request, timeoutMs, loop, new CallHandler<>() {
+            @Override
+            public void onReply(P reply) {
+                result.complete(reply);
+            }
+
+            @Override
+            public void onFailure(Closed cause) {
+                result.completeExceptionally(new LograftException(cause.code(), node + ": " + cause.message()));
+            }
+        });
+        return result;
+    }
+
     /** Of the clock by which calls time out, for what takes several of them. */
     long nowMs() {
         return loop.clock().monotonicMs();

@@ -3,9 +3,7 @@ package io.lograft.client.core;
 import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
 import io.lograft.base.Backoff;
-import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
-import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -16,11 +14,16 @@ import io.lograft.base.TopicPartition;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.DescribeProducersRequest;
 import io.lograft.proto.v1.ListTransactionsRequest;
+import io.lograft.proto.v1.ListTransactionsResponse;
 import io.lograft.proto.v1.PartitionProducers;
 import io.lograft.proto.v1.TopicPartitions;
 import io.lograft.proto.v1.TransactionDescription;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -53,6 +56,36 @@ public final class TransactionListing {
         long deadlineMs = loop.clock().monotonicMs() + timeoutMs;
         return collect(
                 callMs -> nodes().map(node -> pages(node, filter, new ArrayList<>(), callMs, deadlineMs)), timeoutMs);
+    }
+
+    /** One page of the whole cluster's transactional IDs, in their order. */
+    public CompletableFuture<ListTransactionsResponse> page(ListTransactionsRequest request, long timeoutMs) {
+        return this.<ListTransactionsResponse>collect(
+                        callMs -> nodes().map(node -> call(node, Rpc.LIST_TRANSACTIONS, request, callMs)
+                                .thenApply(page -> {
+                                    Failures.check(page.getError());
+                                    return List.of(page);
+                                })),
+                        timeoutMs)
+                .thenApply(TransactionListing::merge);
+    }
+
+    /** Ends where the first of the incomplete pages ends, because that node's later IDs are missing. */
+    static ListTransactionsResponse merge(List<ListTransactionsResponse> pages) {
+        NavigableMap<String, TransactionDescription> all = new TreeMap<>();
+        pages.forEach(page -> page.getTransactionsList()
+                .forEach(one -> all.put(one.getProducer().getTransactionalId(), one)));
+        Optional<String> last = pages.stream()
+                .filter(ListTransactionsResponse::getMore)
+                .map(page -> page.getTransactions(page.getTransactionsCount() - 1)
+                        .getProducer()
+                        .getTransactionalId())
+                .min(Comparator.naturalOrder());
+        return ListTransactionsResponse.newBuilder()
+                .addAllTransactions(
+                        last.map(id -> all.headMap(id, true)).orElse(all).values())
+                .setMore(last.isPresent())
+                .build();
     }
 
     /** The oldest open transaction of every partition that has a leader. */
@@ -164,18 +197,6 @@ public final class TransactionListing {
     }
 
     private <Q, P> CompletableFuture<P> call(Address node, CallType<Q, P> type, Q request, long timeoutMs) {
-        CompletableFuture<P> result = new CompletableFuture<>();
-        net.call(node, type, request, timeoutMs, loop, new CallHandler<>() {
-            @Override
-            public void onReply(P reply) {
-                result.complete(reply);
-            }
-
-            @Override
-            public void onFailure(Closed cause) {
-                result.completeExceptionally(new LograftException(cause.code(), node + ": " + cause.message()));
-            }
-        });
-        return result;
+        return AdminCalls.once(net, loop, node, type, request, timeoutMs);
     }
 }

@@ -38,7 +38,7 @@ final class ClientLink<Q, P> extends ClientCall.Listener<P> implements Link<Q> {
     void start(ClientCall<Q, P> newCall) {
         call = newCall;
         delivery.hold(() -> {
-            call.start(this, new Metadata());
+            call.start(this, GrpcStatus.inBand(new Metadata()));
             inbox.start(Inbox.outstanding(loop));
         });
     }

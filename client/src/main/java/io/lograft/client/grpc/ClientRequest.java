@@ -21,7 +21,7 @@ final class ClientRequest<Q, P> extends ClientCall.Listener<P> {
 
     void start(ClientCall<Q, P> call, Q request) {
         delivery.hold(() -> {
-            call.start(this, new Metadata());
+            call.start(this, GrpcStatus.inBand(new Metadata()));
             call.request(2); // gRPC: two, so that a second reply, which breaks the protocol, is noticed
             call.sendMessage(request);
             call.halfClose();

@@ -28,7 +28,21 @@ public final class GrpcStatus {
     // What gRPC says when Channels ends a channel; a test pins it.
     private static final String ENDED_HERE = "Channel shutdownNow invoked";
 
+    private static final Metadata.Key<String> ERRORS =
+            Metadata.Key.of("lograft-errors", Metadata.ASCII_STRING_MARSHALLER);
+    private static final String IN_BAND = "in-band";
+
     private GrpcStatus() {}
+
+    /** Marks the headers of a caller that finds leaders and coordinators itself, and reads errors from the responses. */
+    public static Metadata inBand(Metadata headers) {
+        headers.put(ERRORS, IN_BAND);
+        return headers;
+    }
+
+    public static boolean isInBand(Metadata headers) {
+        return IN_BAND.equals(headers.get(ERRORS));
+    }
 
     /** The status to end a call with; goes with {@link #trailers}. */
     public static Status toStatus(ErrorCode code, String message) {
@@ -80,7 +94,8 @@ public final class GrpcStatus {
         return new Closed(codeOf(status), refused, describe(status));
     }
 
-    private static ErrorCode told(Metadata trailers) {
+    /** The code in the trailers; {@code NONE} if they have none. */
+    public static ErrorCode told(Metadata trailers) {
         String number = trailers == null ? null : trailers.get(ERROR_CODE);
         if (number == null) {
             return ErrorCode.NONE;

@@ -12,7 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.lograft.client.ConfigTarget;
+import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.proto.v1.ErrorCode;
 import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.MessagingServiceGrpc;
@@ -41,7 +44,10 @@ class StubPublishTest extends TransactionFixture {
     @BeforeAll
     void connect() {
         for (String node : cluster.bootstrapServers().split(",", -1)) {
-            channels.add(ManagedChannelBuilder.forTarget(node).usePlaintext().build());
+            channels.add(ManagedChannelBuilder.forTarget(node)
+                    .intercept(MetadataUtils.newAttachHeadersInterceptor(GrpcStatus.inBand(new Metadata())))
+                    .usePlaintext()
+                    .build());
         }
     }
 

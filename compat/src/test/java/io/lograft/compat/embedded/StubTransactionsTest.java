@@ -9,9 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import io.lograft.client.ConsumerConfig;
+import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.proto.v1.Acknowledgement;
 import io.lograft.proto.v1.ConsumedRecords;
 import io.lograft.proto.v1.ErrorCode;
@@ -41,7 +44,10 @@ class StubTransactionsTest extends TransactionFixture {
     @BeforeAll
     void connect() {
         for (String node : cluster.bootstrapServers().split(",", -1)) {
-            channels.add(ManagedChannelBuilder.forTarget(node).usePlaintext().build());
+            channels.add(ManagedChannelBuilder.forTarget(node)
+                    .intercept(MetadataUtils.newAttachHeadersInterceptor(GrpcStatus.inBand(new Metadata())))
+                    .usePlaintext()
+                    .build());
         }
     }
 

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.lograft.client.TransactionDescription;
+import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.junit.LograftCluster;
 import io.lograft.proto.v1.AddToTransactionRequest;
 import io.lograft.proto.v1.EndTransactionRequest;
@@ -73,6 +76,7 @@ class TransactionLimitsTest {
     private void start(String option, String value) {
         cluster = LograftCluster.start(1, Map.of(option, value));
         channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers())
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(GrpcStatus.inBand(new Metadata())))
                 .usePlaintext()
                 .build();
         stub = TransactionServiceGrpc.newBlockingStub(channel);

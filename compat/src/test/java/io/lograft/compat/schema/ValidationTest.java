@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.lograft.base.LograftException;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;
@@ -25,6 +27,7 @@ import io.lograft.client.RecordMetadata;
 import io.lograft.client.Serializer;
 import io.lograft.client.TypedProducer;
 import io.lograft.client.WorkerConfig;
+import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.junit.LograftCluster;
 import io.lograft.junit.LograftTest;
 import io.lograft.proto.v1.LookupSchemaRequest;
@@ -138,6 +141,7 @@ class ValidationTest {
         createTopic("shared", Map.of("value.schema.validation", "content"));
         int id = rest.register("shared-value", schema(ORDER));
         ManagedChannel channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers())
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(GrpcStatus.inBand(new Metadata())))
                 .usePlaintext()
                 .build();
         try {

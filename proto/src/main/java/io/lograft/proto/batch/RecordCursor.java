@@ -8,7 +8,9 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Walks the records of a batch: in place, or, if the batch is compressed, in a buffer of bounded size that serves one
@@ -18,6 +20,9 @@ import java.util.Objects;
  */
 public final class RecordCursor implements KeyedRecords {
     private static final int NULL_LENGTH = -1;
+
+    /** Headers take far more memory as objects, and a node adds a trace context to no record with so many. */
+    private static final int COMPARED_HEADERS_MAX = 2_000;
 
     private final RecordDecompressor decompressor;
     private ByteBuffer buffer;
@@ -174,9 +179,20 @@ public final class RecordCursor implements KeyedRecords {
         return headers;
     }
 
-    /** Whether this record has the same key, value and headers as the other cursor's. */
+    /** Whether this record has the same key, value and headers as the other cursor's, apart from {@link TraceHeaders}. */
     public boolean hasSameContent(RecordCursor other) {
-        return content().equals(other.content());
+        return content().equals(other.content())
+                || (Math.max(headerCount, other.headerCount) <= COMPARED_HEADERS_MAX
+                        && hasSameKeyAndValue(other)
+                        && untracedHeaders().equals(other.untracedHeaders()));
+    }
+
+    private List<Map.Entry<String, Optional<ByteBuffer>>> untracedHeaders() {
+        return headers().stream()
+                .filter(header -> !TraceHeaders.includes(header.key()))
+                .map(header -> Map.entry(
+                        header.key(), Optional.ofNullable(header.value()).map(ByteBuffer::wrap)))
+                .toList();
     }
 
     /** Whether this record has the same key and value as the other cursor's. */

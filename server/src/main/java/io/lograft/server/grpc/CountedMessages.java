@@ -7,7 +7,11 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.StatusRuntimeException;
+import io.lograft.base.ErrorCode;
+import io.lograft.client.grpc.GrpcStatus;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +45,34 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
         return method;
     }
 
+    /**
+     * As {@link #of}, but a refusal takes the place of its request, for {@link MeteredCall} to send. gRPC would answer a parser's
+     * exception with the status UNKNOWN.
+     */
+    @SuppressWarnings("unchecked") // Only requests of its own type reach the handler.
+    static <Q, P> ServerMethodDefinition<Object, P> serve(
+            MethodDescriptor<Q, P> method, ServerCallHandler<Q, P> handler) {
+        MethodDescriptor<Q, P> counted = of(method);
+        MethodDescriptor.Marshaller<Object> requests = new MethodDescriptor.Marshaller<>() {
+            @Override
+            public InputStream stream(Object request) {
+                return counted.streamRequest((Q) request);
+            }
+
+            @Override
+            public Object parse(InputStream received) {
+                try {
+                    return counted.parseRequest(received);
+                } catch (StatusRuntimeException refusal) {
+                    return refusal;
+                }
+            }
+        };
+        return ServerMethodDefinition.create(
+                method.toBuilder(requests, method.getResponseMarshaller()).build(),
+                (ServerCallHandler<Object, P>) handler);
+    }
+
     @Override
     public InputStream stream(Q value) {
         return parser.stream(value);
@@ -51,7 +83,7 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
         Descriptor type = prototype.getDescriptorForType();
         InputStream bytes;
         try {
-            bytes = received.markSupported() ? received : new ByteArrayInputStream(received.readAllBytes());
+            bytes = received.markSupported() ? received : inflate(received);
             bytes.mark(bytes.available());
             Scan scan = new Scan();
             scan.count(CodedInputStream.newInstance(bytes), type);
@@ -61,12 +93,27 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
                         .parseFrom(bytes));
             }
         } catch (IOException garbage) {
-            throw Status.INVALID_ARGUMENT
-                    .withDescription("the request is not a " + type.getFullName() + ": " + garbage.getMessage())
-                    .withCause(garbage)
-                    .asRuntimeException();
+            throw refusal(
+                    ErrorCode.INVALID_REQUEST,
+                    "the request is not a " + type.getFullName() + ": " + garbage.getMessage());
         }
         return parser.parse(bytes);
+    }
+
+    /** gRPC stops at the port's limit. */
+    private static InputStream inflate(InputStream received) throws IOException {
+        try {
+            return new ByteArrayInputStream(received.readAllBytes());
+        } catch (StatusRuntimeException oversized) {
+            throw refusal(
+                    ErrorCode.REQUEST_TOO_LARGE,
+                    oversized.getStatus().getDescription()
+                            + "; send less at a time, or raise the node's option message.bytes.max");
+        }
+    }
+
+    static StatusRuntimeException refusal(ErrorCode code, String why) {
+        return GrpcStatus.toStatus(code, why).asRuntimeException(GrpcStatus.trailers(code));
     }
 
     /** One pass over one request. */
@@ -81,10 +128,10 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
                 boolean message = known && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
                 hasUnknown |= !known;
                 if ((message || !known || (field.isRepeated() && !field.isPackable())) && ++elements > ELEMENTS_MAX) {
-                    throw Status.RESOURCE_EXHAUSTED
-                            .withDescription("the request has more than " + ELEMENTS_MAX
-                                    + " messages within it (records, headers); send it in several")
-                            .asRuntimeException();
+                    throw refusal(
+                            ErrorCode.REQUEST_TOO_LARGE,
+                            "the request has more than " + ELEMENTS_MAX
+                                    + " messages within it (records, headers); send it in several");
                 }
                 if (message) {
                     int outer = in.pushLimit(in.readRawVarint32());

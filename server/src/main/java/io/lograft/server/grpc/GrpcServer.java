@@ -19,6 +19,7 @@ import io.lograft.base.StreamAcceptor;
 import io.lograft.base.StreamType;
 import io.lograft.client.grpc.GrpcCalls;
 import io.lograft.client.grpc.GrpcLimits;
+import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.client.grpc.GrpcStreams;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
@@ -75,6 +76,7 @@ public final class GrpcServer implements NetServer {
     private final List<BindableService> others = new ArrayList<>();
     private final ChannelGroup otherChannels;
     private Function<Channel, ChannelHandler> otherProtocol;
+    private Routing routing;
     private PortGuard guard;
     private Server server;
     private int port;
@@ -131,7 +133,27 @@ public final class GrpcServer implements NetServer {
 
     @Override
     public <Q, P> void serve(CallType<Q, P> type, CallAcceptor<Q, P> acceptor) {
-        add(methods.call(type), new GrpcCalls<>(loops, acceptor, peers));
+        GrpcCalls<Q, P> direct = new GrpcCalls<>(loops, acceptor, peers);
+        if (routing == null) {
+            add(methods.call(type), direct);
+            return;
+        }
+        GrpcCalls<Q, P> routed = new GrpcCalls<>(loops, routing.route(type, acceptor), peers);
+        add(
+                methods.call(type),
+                (call, headers) -> GrpcStatus.isInBand(headers)
+                        ? direct.startCall(call, headers)
+                        : new StubCall<>(call).start(routed, headers));
+    }
+
+    /** Extends a call that this node serves for its own groups and partitions to those of the whole cluster. */
+    public interface Routing {
+        <Q, P> CallAcceptor<Q, P> route(CallType<Q, P> type, CallAcceptor<Q, P> local);
+    }
+
+    /** Follows gRPC's conventions for generated stubs: statuses with details, gzip and trace context. Before any call is registered. */
+    public void serveStubs(Routing throughAnyNode) {
+        routing = throughAnyNode;
     }
 
     /** Serves gRPC's own services (health, reflection) as they are; their handlers must not block either. */
@@ -160,8 +182,10 @@ public final class GrpcServer implements NetServer {
 
     private <Q, P> void add(MethodDescriptor<Q, P> method, ServerCallHandler<Q, P> handler) {
         served.computeIfAbsent(method.getServiceName(), service -> new ArrayList<>())
-                .add(ServerMethodDefinition.create(
-                        peers == Peers.AS_CONNECTED ? CountedMessages.of(method) : method, handler));
+                .add(
+                        peers == Peers.AS_CONNECTED
+                                ? CountedMessages.serve(method, handler)
+                                : ServerMethodDefinition.create(method, handler));
     }
 
     /** Begins to listen. */
@@ -186,11 +210,7 @@ public final class GrpcServer implements NetServer {
                 .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_S, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(KEEP_ALIVE_TIME_S, TimeUnit.SECONDS);
-        if (guard != null) {
-            builder.intercept(ProtocolSwitch.GUARDS);
-        }
-        // The last one runs first. It must see a call while its headers are read, and a login can take longer.
-        builder.intercept(memory);
+        intercept(builder);
         served.values().forEach(ofService -> builder.addService(definition(ofService)));
         others.forEach(builder::addService);
         try {
@@ -198,6 +218,24 @@ public final class GrpcServer implements NetServer {
             port = server.getPort();
         } catch (IOException refused) {
             throw new PortUnavailableException(name.option(), address.getHostString(), address.getPort(), refused);
+        }
+    }
+
+    /** The last one runs first. The memory gate must see a call while its headers are read, and a login can take longer. */
+    private void intercept(NettyServerBuilder builder) {
+        if (routing != null) {
+            builder.intercept(new TraceMetadata());
+        }
+        if (guard != null) {
+            builder.intercept(ProtocolSwitch.GUARDS);
+        }
+        builder.intercept(memory);
+        if (routing != null) {
+            GzipResponses gzip = new GzipResponses();
+            builder.decompressorRegistry(DecompressorRegistry.getDefaultInstance())
+                    .compressorRegistry(gzip.registry())
+                    .intercept(gzip)
+                    .intercept(new StatusDetails());
         }
     }
 

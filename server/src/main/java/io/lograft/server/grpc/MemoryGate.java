@@ -131,6 +131,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
             return refuse(call, ErrorCode.THROTTLED, memory.connectionsFull());
         }
         MeteredConnection connection = MeteredConnection.of(channel, loops.current(), this::rejected);
+        ReleasedClients.mark(call.getMethodDescriptor(), headers, connection.peerWindowBytes());
         TransportStream stream = connection.newestStream();
         MeteredCall<Q, P> metered = new MeteredCall<>(call, connection, stream, pools, messageBytesMax);
         connection.add(stream.id(), metered);

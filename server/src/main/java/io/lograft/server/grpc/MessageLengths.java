@@ -10,9 +10,12 @@ final class MessageLengths {
     /** A compression flag and a 32-bit length. */
     static final int PREFIX_BYTES = 5;
 
-    private final ArrayDeque<Long> found = new ArrayDeque<>(2);
+    private record Prefix(long bytes, boolean compressed) {}
+
+    private final ArrayDeque<Prefix> found = new ArrayDeque<>(2);
     private int prefixRead;
     private int length;
+    private boolean compressed;
     private long bodyLeft;
 
     /** Reads the next frame without consuming it. */
@@ -25,12 +28,15 @@ final class MessageLengths {
                 at += skipped;
                 continue;
             }
+            if (prefixRead == 0) {
+                compressed = frame.getByte(at) != 0;
+            }
             // The fifth byte shifts the flag out.
             length = (length << 8) | frame.getUnsignedByte(at++);
             if (++prefixRead == PREFIX_BYTES) {
                 prefixRead = 0;
                 bodyLeft = Integer.toUnsignedLong(length);
-                found.add(PREFIX_BYTES + bodyLeft);
+                found.add(new Prefix(PREFIX_BYTES + bodyLeft, compressed));
             }
         }
     }
@@ -39,8 +45,12 @@ final class MessageLengths {
         return !found.isEmpty();
     }
 
+    boolean isNextCompressed() {
+        return found.element().compressed();
+    }
+
     /** The size of the next message, including its prefix. */
     long next() {
-        return found.remove();
+        return found.remove().bytes();
     }
 }

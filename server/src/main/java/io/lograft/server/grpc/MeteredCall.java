@@ -8,6 +8,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.lograft.base.ErrorCode;
 import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.client.grpc.SerializedResponses;
@@ -15,6 +16,7 @@ import io.lograft.proto.Rpc;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +34,8 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> implement
     private final RequestFlow requests;
     private final ResponseFlow responses;
     private final DirectFrames frames;
+    private final int messageBytesMax;
+    private boolean inBand;
     private Runnable onFramesDrained = () -> {};
 
     /** Whether gRPC has sent a response, and thus the headers. */
@@ -54,7 +58,8 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> implement
         this.connection = connection;
         this.stream = stream;
         this.pools = pools;
-        this.requests = new RequestFlow(stream, pools.requests(), messageBytesMax, () -> call.request(1));
+        this.requests = new RequestFlow(stream, pools.requests(), messageBytesMax, this::read);
+        this.messageBytesMax = messageBytesMax;
         this.responses = new ResponseFlow(stream, pools.responses());
         this.frames = new DirectFrames(
                 stream.allocator(),
@@ -67,9 +72,30 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> implement
 
     /** Starts the handler. {@code onGone} runs when the call holds no memory any more. */
     ServerCall.Listener<Q> start(ServerCallHandler<Q, P> handler, Metadata headers, Runnable onGone) {
+        inBand = GrpcStatus.isInBand(headers);
         Events events = new Events(handler.startCall(this, headers), onGone);
         onFramesDrained = events::onReady;
         return events;
+    }
+
+    /** gRPC would refuse an oversized request with the status of throttling, which stubs retry. */
+    private void read(long bytes) {
+        if (bytes <= messageBytesMax || inBand) {
+            delegate().request(1);
+        } else {
+            refuse(CountedMessages.refusal(
+                    ErrorCode.REQUEST_TOO_LARGE,
+                    "the request has " + bytes + " bytes, and message.bytes.max allows " + messageBytesMax
+                            + "; send less at a time, or raise that option"));
+        }
+    }
+
+    private void refuse(StatusRuntimeException why) {
+        if (!closed && !ended) {
+            ended = true;
+            delegate().close(why.getStatus(), Objects.requireNonNullElseGet(why.getTrailers(), Metadata::new));
+            connection.watch();
+        }
     }
 
     void beforeData(ByteBuf frame) {
@@ -252,8 +278,10 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> implement
 
         @Override
         public void onMessage(Q message) {
-            requests.onDelivered();
-            if (!ended) {
+            requests.onDelivered(message);
+            if (message instanceof StatusRuntimeException refusal) {
+                refuse(refusal);
+            } else if (!ended) {
                 super.onMessage(message);
             }
         }

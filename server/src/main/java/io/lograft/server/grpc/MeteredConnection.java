@@ -58,6 +58,11 @@ final class MeteredConnection extends Http2FrameListenerDecorator {
         return new TransportStream(context, handler.connection().remote().lastStreamCreated(), loop);
     }
 
+    /** The window that the peer has announced for each of its streams. */
+    int peerWindowBytes() {
+        return handler.encoder().flowController().initialWindowSize();
+    }
+
     void add(int streamId, MeteredCall<?, ?> call) {
         calls.put(streamId, call);
     }

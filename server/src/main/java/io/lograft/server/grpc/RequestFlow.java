@@ -1,17 +1,21 @@
 package io.lograft.server.grpc;
 
+import com.google.protobuf.MessageLite;
 import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.memory.ReceiveMemory;
 import io.lograft.broker.memory.StallTimer;
 import io.lograft.client.grpc.GrpcLimits;
 import io.netty.buffer.ByteBuf;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Admits the requests of one stream. A stream starts with a small HTTP/2 window. A message that does not fit is received only
  * after its size is reserved; until then flow control holds the sender back, and its other streams keep working. Owned by the
  * connection's loop.
+ *
+ * <p>A compressed message reserves the most that it can inflate to, until it is parsed.
  *
  * <p>{@code IDLE → WAITING} when the handler wants a message and its length is known; {@code WAITING → RECEIVING} when it is
  * reserved; {@code RECEIVING → DELIVERED} when the handler gets it; {@code DELIVERED → IDLE} when the handler asks for the next
@@ -33,6 +37,9 @@ final class RequestFlow {
     /** A sender that trickles less than this counts as stalled. */
     private static final int PROGRESS_BYTES = 32 << 10;
 
+    /** The highest ratio that the deflate format can reach. */
+    private static final int INFLATION_MAX = 1_032;
+
     private enum State {
         IDLE,
         WAITING,
@@ -44,7 +51,7 @@ final class RequestFlow {
     private final TransportStream stream;
     private final ReceiveMemory memory;
     private final long messageBytesMax;
-    private final Runnable readMessage;
+    private final LongConsumer readMessage;
     private final MessageLengths lengths = new MessageLengths();
     private final MemoryPool.Reservation reserved;
     private final StallTimer stall;
@@ -55,10 +62,11 @@ final class RequestFlow {
     private long handledBytes;
     private long unreservedBytes;
     private int windowBytes;
+    private boolean compressed;
     private boolean admitting;
 
-    /** {@code readMessage} lets gRPC read one message. */
-    RequestFlow(TransportStream stream, ReceiveMemory memory, int messageBytesMax, Runnable readMessage) {
+    /** {@code readMessage} lets gRPC read one message, whose length it gets. */
+    RequestFlow(TransportStream stream, ReceiveMemory memory, int messageBytesMax, LongConsumer readMessage) {
         this.stream = stream;
         this.memory = memory;
         this.messageBytesMax = (long) messageBytesMax + MessageLengths.PREFIX_BYTES;
@@ -86,9 +94,13 @@ final class RequestFlow {
         admit();
     }
 
-    void onDelivered() {
-        if (state == State.RECEIVING) {
-            state = State.DELIVERED;
+    void onDelivered(Object message) {
+        if (state != State.RECEIVING) {
+            return;
+        }
+        state = State.DELIVERED;
+        if (compressed && message instanceof MessageLite parsed) {
+            reserved.release(Math.max(0, reserved.bytes() - Math.max(messageBytes, parsed.getSerializedSize())));
         }
     }
 
@@ -113,12 +125,14 @@ final class RequestFlow {
         while ((state == State.IDLE || state == State.DELIVERED) && demand > 0 && lengths.hasNext()) {
             onHandled();
             demand--;
+            compressed = lengths.isNextCompressed();
             messageBytes = lengths.next();
+            long neededBytes = compressed ? Math.min(messageBytesMax, INFLATION_MAX * messageBytes) : messageBytes;
             state = State.WAITING;
             // gRPC refuses an oversized message by its length alone.
-            if (messageBytes <= UNRESERVED_MESSAGE_BYTES
+            if (neededBytes <= UNRESERVED_MESSAGE_BYTES
                     || messageBytes > messageBytesMax
-                    || reserved.reserve(messageBytes, () -> stream.loop().execute(this::onReserved))) {
+                    || reserved.reserve(neededBytes, () -> stream.loop().execute(this::onReserved))) {
                 receive();
             }
         }
@@ -139,10 +153,14 @@ final class RequestFlow {
         if (windowBytes == 0 && handledBytes >= BUSY_BYTES) {
             widenWindow();
         }
-        if (reserved.bytes() > windowBytes) {
-            stream.allowOnce((int) reserved.bytes());
+        if (messageBytes > UNRESERVED_MESSAGE_BYTES && reservedWireBytes() > windowBytes) {
+            stream.allowOnce((int) reservedWireBytes());
         }
-        readMessage.run();
+        readMessage.accept(messageBytes - MessageLengths.PREFIX_BYTES);
+    }
+
+    private long reservedWireBytes() {
+        return Math.min(messageBytes, reserved.bytes());
     }
 
     /** A window cannot be taken back, so each one takes only a part of what is left. */
@@ -159,7 +177,7 @@ final class RequestFlow {
     private boolean chargeUnreserved() {
         long bytes = state == State.CLOSED
                 ? 0
-                : Math.max(0, receivedBytes - handledBytes - reserved.bytes() - windowBytes - FREE_BYTES);
+                : Math.max(0, receivedBytes - handledBytes - reservedWireBytes() - windowBytes - FREE_BYTES);
         long more = bytes - unreservedBytes;
         unreservedBytes = bytes;
         if (more < 0) {

@@ -36,6 +36,9 @@ public final class GrpcFrontEnd {
             Rpc.LIST_GROUPS,
             Rpc.DESCRIBE_GROUP,
             Rpc.COMMIT_OFFSETS,
+            Rpc.DELETE_GROUP,
+            Rpc.DELETE_OFFSETS,
+            Rpc.DELETE_RECORDS,
             Rpc.LIST_TRANSACTIONS,
             Rpc.DESCRIBE_PRODUCERS);
 

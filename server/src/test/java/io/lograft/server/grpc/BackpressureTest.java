@@ -14,6 +14,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.lograft.base.CallAcceptor;
+import io.lograft.base.CallType;
 import io.lograft.base.Closed;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
@@ -47,6 +49,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A port slows clients down to stay within its pools, and takes memory back from those that stall. */
 class BackpressureTest {
@@ -70,6 +74,12 @@ class BackpressureTest {
 
     @BeforeEach
     void start() throws PortUnavailableException {
+        server.serveStubs(new GrpcServer.Routing() {
+            @Override
+            public <Q, P> CallAcceptor<Q, P> route(CallType<Q, P> type, CallAcceptor<Q, P> local) {
+                return local;
+            }
+        });
         server.serve(
                 Rpc.PRODUCE,
                 (link, peer, loop) -> handler(() -> {
@@ -104,10 +114,12 @@ class BackpressureTest {
         assertEquals(List.of(), faults);
     }
 
-    @Test
-    void largeRequestsWaitTheirTurnWhileSmallOnesPass() throws InterruptedException {
+    /** Compressed, each request has a few KiB. */
+    @ParameterizedTest
+    @ValueSource(strings = {"identity", "gzip"})
+    void largeRequestsWaitTheirTurnWhileSmallOnesPass(String encoding) throws InterruptedException {
         for (int i = 0; i < 12; i++) {
-            open(BatchLogServiceGrpc.getProduceMethod())
+            open(BatchLogServiceGrpc.getProduceMethod(), CallOptions.DEFAULT.withCompression(encoding))
                     .sendMessage(ProduceRequest.newBuilder()
                             .addBatches(PartitionBatch.newBuilder().setBatch(EIGHT_MIB))
                             .build());
@@ -209,7 +221,11 @@ class BackpressureTest {
 
     /** A call that never reads a response. */
     private <Q, P> ClientCall<Q, P> open(MethodDescriptor<Q, P> method) {
-        ClientCall<Q, P> call = channel.newCall(method, CallOptions.DEFAULT);
+        return open(method, CallOptions.DEFAULT);
+    }
+
+    private <Q, P> ClientCall<Q, P> open(MethodDescriptor<Q, P> method, CallOptions options) {
+        ClientCall<Q, P> call = channel.newCall(method, options);
         call.start(
                 new ClientCall.Listener<>() {
                     @Override

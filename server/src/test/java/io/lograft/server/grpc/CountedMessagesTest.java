@@ -42,7 +42,7 @@ class CountedMessagesTest {
 
     @Test
     void manyEmptyRecordsAreRefusedBeforeTheyTakeMemory() {
-        assertEquals(Status.Code.RESOURCE_EXHAUSTED, refused(empty(PublishRequest.RECORDS_FIELD_NUMBER)));
+        assertEquals(Status.Code.INVALID_ARGUMENT, refused(empty(PublishRequest.RECORDS_FIELD_NUMBER)));
     }
 
     @Test
@@ -51,7 +51,7 @@ class CountedMessagesTest {
         CodedOutputStream out = CodedOutputStream.newInstance(nested);
         out.writeByteArray(PublishRequest.RECORDS_FIELD_NUMBER, empty(PublishRecord.HEADERS_FIELD_NUMBER));
         out.flush();
-        assertEquals(Status.Code.RESOURCE_EXHAUSTED, refused(nested.toByteArray()));
+        assertEquals(Status.Code.INVALID_ARGUMENT, refused(nested.toByteArray()));
 
         ByteArrayOutputStream unknown = new ByteArrayOutputStream();
         CodedOutputStream fields = CodedOutputStream.newInstance(unknown);
@@ -59,7 +59,7 @@ class CountedMessagesTest {
             fields.writeUInt32(1_000 + i, 1);
         }
         fields.flush();
-        assertEquals(Status.Code.RESOURCE_EXHAUSTED, refused(unknown.toByteArray()));
+        assertEquals(Status.Code.INVALID_ARGUMENT, refused(unknown.toByteArray()));
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
 import io.lograft.client.LograftClient;
 import io.lograft.client.SecurityAdmin;
+import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.client.grpc.Peers;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
@@ -168,7 +169,7 @@ abstract class PasswordCases {
                             headers);
             // A later call on the same connection shows that the first has logged in.
             assertTrue(SecurityServiceGrpc.newBlockingStub(channel)
-                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(GrpcStatus.inBand(headers)))
                     .checkAccess(CheckAccessRequest.getDefaultInstance())
                     .hasError());
 

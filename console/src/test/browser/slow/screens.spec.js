@@ -56,6 +56,33 @@ test('a search ignores case and JSON spacing, says where it stopped, and continu
   await expect(page.getByText('No record matches')).toBeVisible();
 });
 
+test('a search selects by key prefix and header, and pages through several topics', async ({ page }) => {
+  const nowMs = Date.now();
+  for (const [place, topic] of ['left', 'right'].entries()) {
+    await cluster.createTopic(topic, 1);
+    const lines = times(240, (index) => JSON.stringify({
+      key: `${index % 2 ? 'us' : 'eu'}-${index}`, value: `${topic}${index}`, timestamp: nowMs + 2 * index + place, headers: [{ key: 'type', value: index % 4 ? 'other' : 'paid' }],
+    }));
+    await cluster.run(['produce', topic, '--format', 'json-each-row'], `${lines.join('\n')}\n`);
+  }
+  const both = (first, count) => times(count, (index) => 4 * (first + index)).flatMap((index) => [`left${index}`, `right${index}`]);
+  await page.goto(`${cluster.url}#/topic?name=left&from=earliest`);
+  await fill(page, 'Key prefix', 'eu-');
+  await fill(page, 'Header', 'type=paid');
+  await fill(page, 'Also in', 'right');
+  await click(page, 'Search');
+  await expect(column(page, 6)).toHaveText(both(0, 50));
+  await click(page, 'Next page');
+  await expect(column(page, 6)).toHaveText(both(50, 10));
+  await rows(page, 'Messages').last().getByRole('button').click();
+  await page.reload();
+  await expect(page.locator('pre.text').nth(1)).toHaveText('right236');
+  await review(page, 'messages-selected');
+  await fill(page, 'Key prefix', 'us-');
+  await click(page, 'Search');
+  await expect(page.getByText('No record matches')).toBeVisible();
+});
+
 test('headers are produced as typed', async ({ page }) => {
   const dialog = page.getByRole('dialog');
   await cluster.createTopic('tagged', 1);

@@ -6,4 +6,9 @@ public interface CallReply<P> {
 
     /** Ends the call without a reply. */
     void fail(ErrorCode code, String message);
+
+    /** Whether the caller is known to have stopped waiting. On the call's loop. */
+    default boolean isCancelled() {
+        return false;
+    }
 }

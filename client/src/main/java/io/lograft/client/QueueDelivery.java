@@ -1,10 +1,15 @@
 package io.lograft.client;
 
+import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.core.queue.LeasedRecord;
 import io.lograft.client.core.queue.QueueReceiver;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.v1.QueueOutcome;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -53,9 +58,34 @@ public final class QueueDelivery {
         return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_RELEASE);
     }
 
+    /**
+     * As {@link #release()}. If the record is dead now, its dead letter has the first 500 characters of the reason.
+     *
+     * @throws LograftException with {@link ErrorCode#UNSUPPORTED_VERSION} below feature level 10; nothing is decided then
+     */
+    public CompletableFuture<Void> release(String reason) {
+        return decide(QueueOutcome.QUEUE_OUTCOME_RELEASE, OptionalLong.empty(), reason);
+    }
+
+    /**
+     * As {@link #release(String)}, but the record returns after this delay instead of the backoff. The reason may be empty. The future fails with
+     * {@link ErrorCode#INVALID_REQUEST} unless the delay is below the topic's {@code retention.ms}, and the record then returns when its lock expires.
+     *
+     * @throws LograftException if the delay is negative or above 366 days, or below feature level 10; nothing is decided then
+     */
+    public CompletableFuture<Void> release(Duration delay, String reason) {
+        return decide(
+                QueueOutcome.QUEUE_OUTCOME_RELEASE, OptionalLong.of(TimeUnit.MILLISECONDS.convert(delay)), reason);
+    }
+
     /** The record can never be handled. It goes to the dead-letter topic, and is discarded if the queue has none. */
     public CompletableFuture<Void> reject() {
         return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_REJECT);
+    }
+
+    /** As {@link #reject()}, with a reason as in {@link #release(String)}. */
+    public CompletableFuture<Void> reject(String reason) {
+        return decide(QueueOutcome.QUEUE_OUTCOME_REJECT, OptionalLong.empty(), reason);
     }
 
     /** The work has not begun. The record is available at once, and this delivery is not counted. */
@@ -65,5 +95,14 @@ public final class QueueDelivery {
 
     boolean isDecided() {
         return held.isDecided();
+    }
+
+    /** Gives the failure as the reason, if the cluster takes reasons. */
+    CompletableFuture<Void> releaseAfter(Exception failure) {
+        return release(held.takesDetails() ? failure.toString() : "");
+    }
+
+    private CompletableFuture<Void> decide(QueueOutcome outcome, OptionalLong delayMs, String reason) {
+        return receiver.decide(held, new QueueDecision(outcome, delayMs, reason, 0));
     }
 }

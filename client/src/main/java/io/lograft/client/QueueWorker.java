@@ -44,7 +44,7 @@ public final class QueueWorker implements AutoCloseable {
     /** The work on one record. */
     @FunctionalInterface
     public interface Handler {
-        /** Unless it has decided itself, the record is accepted when it returns, and released when it throws. */
+        /** Unless it has decided itself, the record is accepted when it returns, and released when it throws, with the exception as the reason. */
         void handle(QueueDelivery delivery) throws Exception;
     }
 
@@ -101,6 +101,7 @@ public final class QueueWorker implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (Exception failure) {
+            decision = () -> delivery.releaseAfter(failure);
             LOG.warn(
                     "The handler of queue {} failed on {}, in delivery {}.",
                     config.queue(),

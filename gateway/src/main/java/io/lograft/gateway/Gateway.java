@@ -71,6 +71,9 @@ public final class Gateway {
         serve(port, Rpc.PUBLISH_STREAM, new PublishStreamService(this));
         serve(port, Rpc.SUBSCRIBE, new SubscribeService(this));
         serve(port, Rpc.RECEIVE, (link, peer, loop) -> new ReceiveStream(this, of(loop, peer), link, peer.address()));
+        PullService pulls = new PullService(this);
+        serve(port, Rpc.PULL, pulls::pull);
+        serve(port, Rpc.ACKNOWLEDGE, pulls::acknowledge);
         serve(port, Rpc.OPEN_PRODUCER, new OpenProducerService(this, producerIds));
         serve(port, Rpc.OPEN_TRANSACTIONAL_PRODUCER, new OpenTransactionalProducerService(this));
         serve(port, Rpc.PUBLISH_TRANSACTION, new PublishTransactionService(this));

@@ -74,6 +74,7 @@ final class LoopGateway {
     private final PieceReader reader;
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
     private final Map<SharedTails.Key, SharedTails> tails = new HashMap<>();
+    private final Map<PullWorker.Key, PullWorker> pullWorkers = new HashMap<>();
     private ProducerCore shared;
     private SmallStreams smallStreams;
     private long usedMs;
@@ -226,6 +227,11 @@ final class LoopGateway {
     /** A member of a queue; its user has it leave. */
     QueueMember newWorker(QueueStart start, String host, QueueMember.Worker worker) {
         return new QueueMember(start, host, net, loop, metadata, rng, counters, worker);
+    }
+
+    /** Each removes itself when it ends. */
+    Map<PullWorker.Key, PullWorker> pullWorkers() {
+        return pullWorkers;
     }
 
     void opened(GatewayStream stream) {

@@ -1,27 +1,20 @@
 package io.lograft.gateway;
 
-import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
-import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.request.RequestKind;
-import io.lograft.client.core.Failures;
 import io.lograft.client.core.TopicView;
 import io.lograft.client.core.queue.Lease;
 import io.lograft.client.core.queue.LeasedRecord;
 import io.lograft.client.core.queue.Leases;
 import io.lograft.client.core.queue.QueueMember;
-import io.lograft.proto.batch.RecordHeader;
-import io.lograft.proto.v1.AcknowledgementResult;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.v1.Error;
-import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.QueueAcknowledgement;
-import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueRecord;
 import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.ReceiveRequest;
 import io.lograft.proto.v1.ReceiveResponse;
@@ -36,10 +29,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream, QueueMember.Worker {
     private static final long CREDIT_MAX = 1_000_000;
-    private static final long MESSAGE_BYTES = 256 << 10;
-
-    /** What a record is assumed to take before it is seen. The transport charges the real size. */
-    private static final long RECORD_BYTES = 16 << 10;
 
     /** A worker that has been silent for this many lock durations loses its stream, so that it does not wait for records unawares. */
     private static final int SILENT_LOCKS_MAX = 10;
@@ -48,7 +37,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     private final LoopGateway here;
     private final Link<ReceiveResponse> link;
     private final String host;
-    private final SendPermit permit;
+    private final FetchPacing pacing;
     private final long openedNs;
     private @Nullable QueueMember member;
     private ReceiveResponse.Builder outgoing = ReceiveResponse.newBuilder();
@@ -78,7 +67,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         this.here = here;
         this.link = link;
         this.host = host;
-        this.permit = new SendPermit(gateway.responses(), here.loop(), this::pumpSoon);
+        this.pacing = new FetchPacing(gateway.responses(), here.loop(), this::pumpSoon);
         this.openedNs = here.loop().clock().monotonicNs();
         gateway.work().begin();
         here.opened(this);
@@ -112,25 +101,29 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         pumpSoon();
     }
 
-    private void acknowledge(QueueAcknowledgement sent) {
-        Lease lease = member == null ? null : member.leaseOf(sent.getPartition());
+    private void acknowledge(QueueAcknowledgement whole) {
+        Lease lease = member == null ? null : member.leaseOf(whole.getPartition());
+        QueueDecision decision = QueueDecision.of(whole);
+        QueueAcknowledgement sent = QueueMessages.withoutReason(whole);
         unanswered++;
-        if (lease == null) {
+        if (decision.lockId() != 0) {
+            onResult(sent, Errors.of(ErrorCode.INVALID_REQUEST, "a lock_id is for records of Pull; call Acknowledge"));
+        } else if (lease == null || (decision.hasDetails() && !lease.hasAnswered())) {
             onResult(sent, Errors.of(ErrorCode.LOCK_LOST, ErrorCode.LOCK_LOST.text()));
+        } else if (decision.hasDetails() && !lease.takesDetails()) {
+            onResult(sent, Errors.of(ErrorCode.UNSUPPORTED_VERSION, QueueDecision.DETAILS_UNSUPPORTED));
         } else {
             lease.acknowledge(
                     sent.getPartition(),
                     sent.getOffset(),
                     sent.getDeliveryCount(),
-                    sent.getOutcome(),
+                    decision,
                     error -> onResult(sent, error));
         }
     }
 
     private void onResult(QueueAcknowledgement sent, Error error) {
-        AcknowledgementResult.Builder result =
-                AcknowledgementResult.newBuilder().setAcknowledgement(sent);
-        outgoing.addResults(Failures.code(error) == ErrorCode.NONE ? result : result.setError(error));
+        outgoing.addResults(QueueMessages.result(sent, error));
         unanswered--;
         unsentResults++;
     }
@@ -147,13 +140,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
             return "the credit is " + credit + " and the request has " + request.getAcknowledgementsCount()
                     + " acknowledgements; allowed: " + CREDIT_MAX + " and " + GatewayLimits.RECORDS_MAX;
         }
-        return request.getAcknowledgementsList().stream()
-                .filter(one -> one.getOutcome() == QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED
-                        || one.getOutcome() == QueueOutcome.UNRECOGNIZED)
-                .map(one -> "the acknowledgement of offset " + one.getOffset() + " has the outcome "
-                        + one.getOutcomeValue() + "; set one of QueueOutcome")
-                .findFirst()
-                .orElse(null);
+        return QueueMessages.problem(request.getAcknowledgementsList());
     }
 
     private void find(QueueStart start) {
@@ -176,7 +163,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     public int onRecords(Lease from, List<LeasedRecord> records) {
         int taken = ending != null || stopping || silent ? 0 : (int) Math.min(credit, records.size());
         credit -= taken;
-        records.subList(0, taken).forEach(record -> outgoing.addRecords(message(record)));
+        records.subList(0, taken).forEach(record -> outgoing.addRecords(QueueMessages.record(record)));
         if (taken > 0 && silence == null) {
             awaitRequest(records.get(0).lockMs());
         }
@@ -205,28 +192,6 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         }
         silence = null;
         silent = false;
-    }
-
-    private static QueueRecord.Builder message(LeasedRecord record) {
-        QueueRecord.Builder message = QueueRecord.newBuilder()
-                .setPartition(record.partition())
-                .setOffset(record.offset())
-                .setDeliveryCount(record.deliveryCount())
-                .setLockMs(record.lockMs())
-                .setTimestampMs(record.timestampMs());
-        if (record.key() != null) {
-            message.setKey(UnsafeByteOperations.unsafeWrap(record.key()));
-        }
-        if (record.value() != null) {
-            message.setValue(UnsafeByteOperations.unsafeWrap(record.value()));
-        }
-        for (RecordHeader header : record.headers()) {
-            Header.Builder added = message.addHeadersBuilder().setName(header.key());
-            if (header.value() != null) {
-                added.setValue(UnsafeByteOperations.unsafeWrap(header.value()));
-            }
-        }
-        return message;
     }
 
     private void send() {
@@ -277,16 +242,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         link.setReading(unanswered + unsentResults < GatewayLimits.RECORDS_MAX);
         Leases leases = member == null ? null : member.leases();
         if (leases != null) {
-            long usable = ending == null && !stopping && !silent && link.isReady() ? credit : 0;
-            boolean pulls = leases.wouldPull(usable);
-            if (!pulls && leases.promised() == 0) {
-                permit.release();
-            }
-            MemoryPool pool = gateway.responses();
-            leases.fetch(
-                    usable,
-                    pulls && permit.acquire(Math.min(MESSAGE_BYTES, usable * RECORD_BYTES)),
-                    pool.usedBytes() > pool.limitBytes() / 2);
+            pacing.fetch(leases, ending == null && !stopping && !silent && link.isReady() ? credit : 0);
         }
         boolean quiet = leases == null || leases.areQuiet();
         if (stopping && !stopped && quiet) {
@@ -335,7 +291,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         ended = true;
         endSilence();
         here.ended(this);
-        permit.release();
+        pacing.release();
         if (member == null) {
             onLeft.run();
         } else {

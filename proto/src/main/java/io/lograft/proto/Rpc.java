@@ -28,6 +28,8 @@ import io.lograft.proto.internal.v1.TrafficRequest;
 import io.lograft.proto.internal.v1.TrafficResponse;
 import io.lograft.proto.v1.AbortTransactionRequest;
 import io.lograft.proto.v1.AbortTransactionResponse;
+import io.lograft.proto.v1.AcknowledgeRequest;
+import io.lograft.proto.v1.AcknowledgeResponse;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
 import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
 import io.lograft.proto.v1.AddPartitionsRequest;
@@ -166,6 +168,8 @@ import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
 import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
+import io.lograft.proto.v1.PullRequest;
+import io.lograft.proto.v1.PullResponse;
 import io.lograft.proto.v1.ReceiveRequest;
 import io.lograft.proto.v1.ReceiveResponse;
 import io.lograft.proto.v1.RegisterSchemaRequest;
@@ -349,6 +353,9 @@ public final class Rpc {
 
     public static final StreamType<ReceiveRequest, ReceiveResponse> RECEIVE =
             new StreamType<>("lograft.v1.QueueService/Receive");
+    public static final CallType<PullRequest, PullResponse> PULL = new CallType<>("lograft.v1.QueueService/Pull");
+    public static final CallType<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE =
+            new CallType<>("lograft.v1.QueueService/Acknowledge");
     public static final StreamType<LeaseRequest, LeaseResponse> LEASE =
             new StreamType<>("lograft.v1.QueueService/Lease");
 

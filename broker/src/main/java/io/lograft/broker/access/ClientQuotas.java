@@ -69,7 +69,7 @@ public final class ClientQuotas implements Quotas {
             return true;
         }
         Bucket requests = bucket(quotas, caller, QuotaKey.REQUEST_RATE);
-        Bucket data = kind == RequestKind.FETCH || kind == RequestKind.SUBSCRIBE
+        Bucket data = kind == RequestKind.FETCH || kind == RequestKind.SUBSCRIBE || kind == RequestKind.PULL
                 ? bucket(quotas, caller, QuotaKey.CONSUMER_BYTE_RATE)
                 : bytes > 0 ? bucket(quotas, caller, QuotaKey.PRODUCER_BYTE_RATE) : null;
         Bucket mutations = kind == RequestKind.CREATE_TOPIC

@@ -17,7 +17,7 @@ public final class Rights {
         return switch (kind) {
             case PRODUCE, PUBLISH, PUBLISH_STREAM, OPEN_PRODUCER, INIT_TRANSACTIONS, END_TRANSACTION ->
                 AclOperation.ACL_OPERATION_WRITE;
-            case FETCH, SUBSCRIBE, COMMIT_OFFSETS -> AclOperation.ACL_OPERATION_READ;
+            case FETCH, SUBSCRIBE, PULL, ACKNOWLEDGE, COMMIT_OFFSETS -> AclOperation.ACL_OPERATION_READ;
             case INIT_PRODUCER -> AclOperation.ACL_OPERATION_IDEMPOTENT_WRITE;
             case CREATE_TOPIC -> AclOperation.ACL_OPERATION_CREATE;
             case DELETE_TOPIC, DELETE_RECORDS, DELETE_GROUP -> AclOperation.ACL_OPERATION_DELETE;

@@ -32,6 +32,8 @@ public enum RequestKind {
     PUBLISH,
     PUBLISH_STREAM,
     SUBSCRIBE,
+    PULL,
+    ACKNOWLEDGE,
     OPEN_PRODUCER,
     FIND_COORDINATOR,
     JOIN_GROUP,

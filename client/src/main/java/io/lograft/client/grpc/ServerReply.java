@@ -32,6 +32,11 @@ final class ServerReply<P> implements CallReply<P> {
         once(() -> call.close(GrpcStatus.toStatus(told, message), GrpcStatus.trailers(told)));
     }
 
+    @Override
+    public boolean isCancelled() {
+        return call.isCancelled();
+    }
+
     private void once(Runnable answer) {
         if (used.compareAndSet(false, true)) {
             loop.run(() -> {

@@ -1,16 +1,13 @@
 package io.lograft.compat.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.QueueWorker;
 import io.lograft.junit.LograftCluster;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,12 +30,11 @@ class QueueDiagnosisTest extends QueueFixture {
     }
 
     @Test
-    void aWindowFullOfDelayedRecordsIsDiagnosed() {
+    void aWindowFullOfHeldRecordsIsDiagnosed() {
         configure("share.partition.max.record.locks=100");
-        send(IntStream.range(0, 150)
-                .mapToObj(i -> record("a" + i).withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8))));
-        try (QueueWorker worker = worker(100)) {
-            assertEquals(Optional.empty(), worker.poll(Duration.ZERO));
+        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        try (QueueWorker worker = worker(200)) {
+            next(worker, "a0", 1);
             awaitCause("full-window");
         }
         awaitDiagnosis("no-members");

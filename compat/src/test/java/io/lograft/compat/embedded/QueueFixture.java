@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.lograft.base.real.SystemClock;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.Producer;
@@ -93,5 +95,11 @@ abstract class QueueFixture extends TransactionFixture {
                         QueueCauses.of(cluster.admin().queues().describe(topic).join()).stream()
                                 .map(cause -> cause.cause())
                                 .toList()));
+    }
+
+    ManagedChannel channelTo(int broker) {
+        return ManagedChannelBuilder.forTarget(cluster.bootstrapServers().split(",", -1)[broker - 1])
+                .usePlaintext()
+                .build();
     }
 }

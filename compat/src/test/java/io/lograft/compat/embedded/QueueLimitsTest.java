@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -163,16 +164,28 @@ class QueueLimitsTest extends TransactionFixture {
     }
 
     @Test
-    void windowsThatFillOneAfterAnotherKeepToAThirdOfThePool() {
-        send(IntStream.range(0, 2_500)
+    void delayedRecordsFillTheWindowOnlyWhenThePoolHasNoRoomToParkThem() throws IOException {
+        send(IntStream.range(0, 100_000)
                 .mapToObj(i -> record("a").withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8))));
+        try (QueueWorker worker = worker(topic)) {
+            assertEquals(Optional.empty(), worker.poll(Duration.ZERO));
+            await().atMost(LIMIT).ignoreExceptions().until(() -> describe(topic).delayed() > 10_000);
+            awaitCause(topic, "full-window");
+            assertTrue(metric(POOL.formatted("connections")) < 0.75 * POOL_BYTES);
+        }
+    }
+
+    @Test
+    void windowsThatFillOneAfterAnotherKeepToAThirdOfThePool() {
+        send(IntStream.range(0, 2_500).mapToObj(i -> record("a")));
         List<QueueWorker> workers = new ArrayList<>();
         long held = 0;
         try {
             for (int i = 0; i < 6; i++) {
-                workers.add(worker(topic + i));
+                workers.add(cluster.client()
+                        .worker(WorkerConfig.of(topic + i, topic).withRecordsMax(2_500)));
                 awaitCause(topic + i, "full-window");
-                held += describe(topic + i).delayed();
+                held += describe(topic + i).inFlight();
             }
         } finally {
             workers.forEach(QueueWorker::close);

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.lograft.base.ErrorCode;
@@ -663,12 +662,6 @@ class QueuesTest extends QueueFixture {
 
     private int leaderOfFirst() {
         return cluster.admin().describeTopic(topic).join().partitions().get(0).leader();
-    }
-
-    private ManagedChannel channelTo(int broker) {
-        return ManagedChannelBuilder.forTarget(cluster.bootstrapServers().split(",", -1)[broker - 1])
-                .usePlaintext()
-                .build();
     }
 
     @Test

@@ -102,7 +102,7 @@ final class GroupRequests {
                 withOffsets && group.isShare()
                         ? group.offsets().all().stream()
                                 .map(GroupOffset::id)
-                                .collect(Collectors.toMap(id -> id, group.offsets()::claim))
+                                .collect(Collectors.toMap(id -> id, group::claimWithPages))
                         : Map.of()));
     }
 

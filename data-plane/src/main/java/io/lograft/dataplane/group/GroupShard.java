@@ -20,6 +20,7 @@ import io.lograft.dataplane.group.kafka.GroupDraft;
 import io.lograft.dataplane.group.op.ExpireFences;
 import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.ExpireOffsets;
+import io.lograft.dataplane.group.op.ForgetPages;
 import io.lograft.dataplane.group.op.ForgetTopic;
 import io.lograft.dataplane.group.op.GroupKinds;
 import java.util.HashMap;
@@ -298,6 +299,7 @@ final class GroupShard implements ShardHost.Tenant {
             long retentionMs = limits().offsetsRetentionMs() + aheadMs;
             boolean keepsOffsets = limits().keepsOffsets() && hasRoomForOldOffsets();
             repeat(new ExpireGroups(retentionMs, keepsOffsets));
+            repeat(new ForgetPages());
             if (!keepsOffsets) {
                 repeat((image, nowMs) ->
                         new ExpireOffsets(retentionMs, subscribedTopics.catalog()).decide(image, nowMs));

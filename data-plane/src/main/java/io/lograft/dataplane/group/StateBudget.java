@@ -37,6 +37,9 @@ record StateBudget(long usedBytes, long limitBytes) {
     private static final double NEW_GROUP_SHARE = 0.90;
     private static final double EXISTING_GROUP_SHARE = 0.95;
     private static final double ASSIGNMENT_SHARE = 1;
+    /** Queues stop adding to their pages here, long before other groups would notice. */
+    private static final double PAGES_SHARE = 0.60;
+
     private static final GroupStateMachine MACHINE = new GroupStateMachine();
 
     /** How much of the limit a change may use. */
@@ -81,9 +84,18 @@ record StateBudget(long usedBytes, long limitBytes) {
         return (image, nowMs) -> {
             Decision<StateRecord, TransactionResponse> decision = operation.decide(image, nowMs);
             return fits(growth(image, decision), share)
-                    ? decision
+                    ? new Decision<>(decision.records(), withPagesFull(operation, decision.reply()))
                     : Decision.noChange(TransactionResponses.refused(ErrorCode.THROTTLED, refusal(share)));
         };
+    }
+
+    private TransactionResponse withPagesFull(StoreShareState operation, TransactionResponse reply) {
+        // A claim's response without a state says that there is none.
+        return fits(1, PAGES_SHARE) || (operation.state().getClaim().getToken() == 0 && !reply.hasShare())
+                ? reply
+                : reply.toBuilder()
+                        .setShare(reply.getShare().toBuilder().setPagesFull(true))
+                        .build();
     }
 
     /** Bounds what a cluster link copies. */

@@ -66,11 +66,12 @@ public final class QueueCauses {
         if (hasHotKey(each)) {
             return Optional.of(hotKey("the window of " + name + " is full, with ", each));
         }
-        return Optional.of(new Cause(
-                "full-window",
-                "the window of " + name + " is full, with " + records(each.getInFlight()) + " in flight and "
-                        + Evidence.number(each.getDelayed())
-                        + " delayed; raise share.partition.max.record.locks, add partitions or shorten the delays"));
+        return Optional.of(
+                new Cause(
+                        "full-window",
+                        "the window of " + name + " is full, with " + records(each.getInFlight()) + " in flight and "
+                                + Evidence.number(each.getDelayed())
+                                + " delayed; raise share.partition.max.record.locks, add partitions, or give the nodes more heap for delayed records"));
     }
 
     private static boolean hasHotKey(QueuePartition each) {

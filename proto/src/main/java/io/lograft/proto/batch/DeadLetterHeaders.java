@@ -13,6 +13,9 @@ public final class DeadLetterHeaders {
     public static final String DELIVERY_COUNT = PREFIX + "delivery.count";
     public static final String MESSAGE = PREFIX + "message";
 
+    /** Only if the decision that made the record dead gave a reason. Kafka lacks this header. */
+    public static final String REASON = PREFIX + "reason";
+
     /** Only if the dead record was a dead letter itself: the earlier topics, separated by commas. */
     public static final String ORIGINS = PREFIX + "origins";
 

@@ -80,6 +80,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker knows a queue's stored start, and deliveries that cost no attempt. */
     public static final int QUEUE_RETRIES = 10;
 
+    /** From here on every broker knows a queue's stored locks, its pages, and the delay and reason of a release. */
+    public static final int QUEUE_PULLS = 10;
+
     /** From here on every node knows partitions that wait for an operator to accept a loss. */
     public static final int ACCEPTED_LOSS = 10;
 

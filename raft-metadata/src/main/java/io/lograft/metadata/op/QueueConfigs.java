@@ -31,7 +31,7 @@ final class QueueConfigs {
             key(
                     QueueSettings.WINDOW,
                     new ConfigType.Whole(100, 10_000, false),
-                    "The unfinished records that a queue keeps track of in each partition, including delayed ones."),
+                    "The unfinished records in a queue's window of each partition. Delayed ones are parked outside it while the nodes have memory for that."),
             key(
                     QueueSettings.OFFSET_RESET,
                     new ConfigType.Matching(

@@ -197,6 +197,7 @@ final class ConsoleRoutes implements WebApplication.Routes {
                     broker,
                     gate.local(broker),
                     user.login().at(request.transport().address(), CLIENT_ID),
+                    reply::isGone,
                     loop);
             Query query = new Query(new QueryStringDecoder(request.uri()).parameters());
             return route.equals("GET records") || route.equals("POST records")

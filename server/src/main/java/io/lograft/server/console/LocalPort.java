@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /** The services of the client port, called within the process. Filled before its first use. */
 final class LocalPort implements NetServer {
@@ -36,12 +37,18 @@ final class LocalPort implements NetServer {
         calls.put(type.name(), acceptor);
     }
 
-    /** As {@code Net.call}. */
+    /** As {@code Net.call}. {@code gone} says whether the caller has stopped waiting. */
     <Q, P> void call(
-            Peer caller, CallType<Q, P> type, Q request, long timeoutMs, EventLoop loop, CallHandler<P> handler) {
+            Peer caller,
+            BooleanSupplier gone,
+            CallType<Q, P> type,
+            Q request,
+            long timeoutMs,
+            EventLoop loop,
+            CallHandler<P> handler) {
         @SuppressWarnings("unchecked") // The name decides both type arguments.
         CallAcceptor<Q, P> acceptor = (CallAcceptor<Q, P>) Objects.requireNonNull(calls.get(type.name()), type.name());
-        LocalCall<P> call = new LocalCall<>(handler, loop, timeoutMs);
+        LocalCall<P> call = new LocalCall<>(handler, gone, loop, timeoutMs);
         loop.execute(() -> acceptor.accept(request, caller, loop, call));
     }
 
@@ -60,9 +67,11 @@ final class LocalPort implements NetServer {
         private final CallHandler<P> handler;
         private final EventLoop loop;
         private final AtomicBoolean answered = new AtomicBoolean();
+        private final BooleanSupplier gone;
         private final Timer timeout;
 
-        LocalCall(CallHandler<P> handler, EventLoop loop, long timeoutMs) {
+        LocalCall(CallHandler<P> handler, BooleanSupplier gone, EventLoop loop, long timeoutMs) {
+            this.gone = gone;
             this.handler = handler;
             this.loop = loop;
             this.timeout = loop.schedule(timeoutMs, () -> {
@@ -83,6 +92,11 @@ final class LocalPort implements NetServer {
         @Override
         public void fail(ErrorCode code, String message) {
             answer(() -> handler.onFailure(new Closed(code, false, message)));
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return answered.get() || gone.getAsBoolean();
         }
 
         private void answer(Runnable delivery) {

@@ -134,6 +134,11 @@ final class Reply implements Lines {
         }
     }
 
+    /** Whether the client has closed the connection. */
+    boolean isGone() {
+        return !channel.isActive();
+    }
+
     @Override
     public boolean isReady() {
         return channel.isWritable();

@@ -23,6 +23,7 @@ import io.lograft.server.service.GrpcFrontEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * One user's way into the cluster. This node answers what any node can; requests for leaders and coordinators go to their node ports
@@ -34,10 +35,12 @@ final class UserAccess implements Access, Net {
     private final Backend backend;
     private final LocalPort local;
     private final Peer user;
+    private final BooleanSupplier gone;
     private final EventLoop consoleLoop;
     private final Net nodes;
 
-    UserAccess(Backend backend, LocalPort local, Peer user, EventLoop consoleLoop) {
+    UserAccess(Backend backend, LocalPort local, Peer user, BooleanSupplier gone, EventLoop consoleLoop) {
+        this.gone = gone;
         this.backend = backend;
         this.local = local;
         this.user = user;
@@ -68,7 +71,7 @@ final class UserAccess implements Access, Net {
                         .anyMatch(forwarded -> forwarded.name().equals(type.name()))) {
             nodes.call(peer, type, request, timeoutMs, loop, handler);
         } else {
-            local.call(user, type, request, timeoutMs, loop, handler);
+            local.call(user, gone, type, request, timeoutMs, loop, handler);
         }
     }
 

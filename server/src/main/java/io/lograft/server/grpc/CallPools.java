@@ -20,7 +20,9 @@ record CallPools(ReceiveMemory requests, MemoryPool responses, boolean fromClien
         }
         return new CallPools(
                 peers == Peers.NODES ? memory.forwardedRequests() : memory.clientRequests(),
-                method.equals(Rpc.SUBSCRIBE.name()) || method.equals(Rpc.RECEIVE.name())
+                method.equals(Rpc.SUBSCRIBE.name())
+                                || method.equals(Rpc.RECEIVE.name())
+                                || method.equals(Rpc.PULL.name())
                         ? memory.subscriberResponses()
                         : memory.responses(),
                 true);

@@ -22,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
 record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implements NetServer {
     @Override
     public <Q, P> void serve(CallType<Q, P> type, CallAcceptor<Q, P> acceptor) {
+        if (type.name().equals(Rpc.PULL.name()) || type.name().equals(Rpc.ACKNOWLEDGE.name())) {
+            port.serve(type, new QueueCallQuotas<>(broker, listener, type.name().equals(Rpc.PULL.name()), acceptor));
+            return;
+        }
         boolean publishes =
                 type.name().equals(Rpc.PUBLISH.name()) || type.name().equals(Rpc.PUBLISH_TRANSACTION.name());
         port.serve(type, (message, peer, loop, reply) -> {

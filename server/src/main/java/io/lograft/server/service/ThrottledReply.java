@@ -40,6 +40,11 @@ final class ThrottledReply<P> implements CallReply<P>, Throttler {
         afterPause(message::length, () -> reply.fail(code, message));
     }
 
+    /** For a call that waits before it runs instead. */
+    void afterPause(Runnable call) {
+        afterPause(() -> 0, call);
+    }
+
     private void afterPause(IntSupplier size, Runnable answer) {
         long nowMs = loop.clock().monotonicMs();
         long bytes = endMs > nowMs ? (long) TIMER_BYTES + size.getAsInt() : 0;

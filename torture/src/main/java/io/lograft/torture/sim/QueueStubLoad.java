@@ -4,6 +4,7 @@ import io.lograft.base.Closed;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.sim.SimRng;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AcknowledgementResult;
 import io.lograft.proto.v1.QueueAcknowledgement;
@@ -73,24 +74,22 @@ final class QueueStubLoad {
             }
             for (QueueRecord record : response.getRecordsList()) {
                 QueueHistory.Place place = new QueueHistory.Place(record.getPartition(), record.getOffset());
-                history.onDelivery(place);
+                history.onDelivery(place, record.getDeliveryCount());
                 client.loop().schedule(rng.between(0, 20), () -> decide(record, place));
             }
         }
 
         private void decide(QueueRecord record, QueueHistory.Place place) {
-            QueueOutcome outcome = calm || rng.chance(800)
-                    ? QueueOutcome.QUEUE_OUTCOME_ACCEPT
-                    : rng.chance(500) ? QueueOutcome.QUEUE_OUTCOME_RELEASE : QueueOutcome.QUEUE_OUTCOME_REJECT;
-            QueueAcknowledgement sent = QueueAcknowledgement.newBuilder()
-                    .setPartition(record.getPartition())
-                    .setOffset(record.getOffset())
-                    .setDeliveryCount(record.getDeliveryCount())
-                    .setOutcome(outcome)
-                    .build();
-            if (outcome != QueueOutcome.QUEUE_OUTCOME_RELEASE) {
-                onConfirmed.putIfAbsent(sent, history.onDecision(place, outcome == QueueOutcome.QUEUE_OUTCOME_ACCEPT));
-            }
+            QueueDecision decision = QueueDecisions.any(rng, calm);
+            QueueAcknowledgement sent = QueueDecisions.message(record, decision);
+            Runnable confirmed = history.onDecision(place, record.getDeliveryCount(), decision);
+            // Of two rejects that differ only in their reasons, it is not known which one counted.
+            onConfirmed.merge(
+                    sent.toBuilder().clearReason().build(),
+                    confirmed,
+                    (first, second) -> decision.outcome() == QueueOutcome.QUEUE_OUTCOME_REJECT
+                            ? history.onDecision(place, false)
+                            : first);
             link.send(ReceiveRequest.newBuilder()
                     .addAcknowledgements(sent)
                     .setCredit(1)

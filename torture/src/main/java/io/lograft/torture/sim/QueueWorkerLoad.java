@@ -3,6 +3,7 @@ package io.lograft.torture.sim;
 import io.lograft.base.sim.SimRng;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.queue.QueueReceiver;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.torture.queue.QueueHistory;
 import java.time.Duration;
@@ -56,7 +57,7 @@ final class QueueWorkerLoad {
             QueueReceiver.Held taken = held;
             QueueHistory.Place place = new QueueHistory.Place(
                     held.record().partition(), held.record().offset());
-            history.onDelivery(place);
+            history.onDelivery(place, held.record().deliveryCount());
             client.loop()
                     .schedule(calm ? 0 : rng.between(0, rng.chance(30) ? 2_500 : 20), () -> decide(own, taken, place));
         }
@@ -68,14 +69,15 @@ final class QueueWorkerLoad {
     }
 
     private void decide(QueueReceiver own, QueueReceiver.Held held, QueueHistory.Place place) {
+        QueueDecision decision;
         if (!calm && (rng.chance(100) || place.offset() % 23 == 7)) {
-            var unused = own.decide(held, QueueOutcome.QUEUE_OUTCOME_RELEASE);
+            decision = QueueDecisions.release(rng);
         } else {
-            boolean accepts = calm || !rng.chance(100);
-            Runnable onConfirmed = history.onDecision(place, accepts);
-            var unused = own.decide(
-                            held, accepts ? QueueOutcome.QUEUE_OUTCOME_ACCEPT : QueueOutcome.QUEUE_OUTCOME_REJECT)
-                    .thenRun(onConfirmed);
+            decision = calm || !rng.chance(100)
+                    ? QueueDecision.of(QueueOutcome.QUEUE_OUTCOME_ACCEPT)
+                    : QueueDecisions.reject(rng);
         }
+        Runnable onConfirmed = history.onDecision(place, held.record().deliveryCount(), decision);
+        var unused = own.decide(held, decision).thenRun(onConfirmed);
     }
 }

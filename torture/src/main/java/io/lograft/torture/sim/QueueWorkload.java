@@ -1,13 +1,18 @@
 package io.lograft.torture.sim;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.lograft.base.ErrorCode;
+import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.ReplicaState;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.batch.DeliveryDelay;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
@@ -35,7 +40,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.jspecify.annotations.NullMarked;
 
-/** One seed of a queue with dead letters, and by seed with key order, backoff or a delivery limit, under faults. {@link QueueHistory} has its invariants. */
+/** One seed of a queue with dead letters, and by seed with key order, backoff, a delivery limit or more delayed records than its windows hold, under faults. {@link QueueHistory} has its invariants. */
 @NullMarked
 final class QueueWorkload implements Simulation.Script {
     static final String QUEUE = "workers";
@@ -45,6 +50,9 @@ final class QueueWorkload implements Simulation.Script {
     private static final long PHASE_MS = 12_000;
     private static final long FAULT_MS_MAX = 3_000;
     private static final long STOP_MS_MAX = 1_000;
+
+    /** For how long a node stays in the queue after a unary call. */
+    private static final long PULL_IDLE_MS = 10_000;
     /** The faults that destroy a disk spare the last copy of the workload's topic only. */
     private static final Set<Fault.Kind> LEFT_OUT =
             EnumSet.of(Fault.Kind.WIPE, Fault.Kind.LOSE, Fault.Kind.RELAPSE, Fault.Kind.CONFIG);
@@ -52,12 +60,13 @@ final class QueueWorkload implements Simulation.Script {
     private final SimScheduler scheduler;
     private final Region region;
     private final List<Fault> faults;
-    private final QueueHistory history = new QueueHistory();
+    private final QueueHistory history;
 
     QueueWorkload(SimScheduler scheduler, List<Fault> faults) {
         this.faults = faults;
         this.scheduler = scheduler;
         this.region = new Region(new SimulatedCluster(scheduler, false), 'q');
+        this.history = new QueueHistory(region.operator().client().loop().clock()::wallMs);
     }
 
     static List<Fault> plan(long seed) {
@@ -82,10 +91,16 @@ final class QueueWorkload implements Simulation.Script {
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
         create();
+        if (scheduler.seed() % 5 < 3) {
+            writeDelayedBacklog();
+        }
         List<QueueWorkerLoad> workers = IntStream.range(0, 3)
                 .mapToObj(i -> new QueueWorkerLoad(new SimulatedClient(region.cluster(), "worker-" + i), history))
                 .toList();
         QueueStubLoad stub = new QueueStubLoad(new SimulatedClient(region.cluster(), "stub"), history);
+        List<QueuePullLoad> pullers = IntStream.range(0, 2)
+                .mapToObj(i -> new QueuePullLoad(region.cluster(), "puller-" + i, history))
+                .toList();
         KafkaHosts hosts = new KafkaHosts(region.cluster());
         ClientHost host = hosts.add("share-consumer", ClientRelease.KAFKA_4_3);
         List<AcknowledgeType> choices =
@@ -117,6 +132,7 @@ final class QueueWorkload implements Simulation.Script {
         region.stopWriting();
         workers.forEach(QueueWorkerLoad::calm);
         stub.calm();
+        pullers.forEach(QueuePullLoad::calm);
         region.await("QueueDrains", this::isEmpty);
         List<CompletableFuture<Void>> ends =
                 workers.stream().map(QueueWorkerLoad::finish).toList();
@@ -129,7 +145,7 @@ final class QueueWorkload implements Simulation.Script {
         Map<QueueHistory.Place, byte[]> values = new HashMap<>();
         read(Workload.TOPIC, (partition, record) -> {
             QueueHistory.Place place = new QueueHistory.Place(partition, record.offset());
-            jobs.add(new QueueHistory.Job(place, hasKeyOrder() ? Arrays.toString(record.key()) : null));
+            jobs.add(new QueueHistory.Job(place, hasKeyOrder() ? Arrays.toString(record.key()) : null, dueMs(record)));
             values.put(place, record.value());
         });
         read(DEAD, (partition, record) -> {
@@ -139,16 +155,37 @@ final class QueueWorkload implements Simulation.Script {
                         .violated("LettersAreCopies", "the dead letter of " + named + " has another value");
             }
             dead.add(named);
+            history.checkLetter(record.headers()).ifPresent(this::fail);
         });
         if (jobs.size() < region.acknowledged()) {
             throw region.invariants()
                     .violated(
                             "AtLeastOnce", jobs.size() + " records are left of " + region.acknowledged() + " batches");
         }
-        history.check(jobs, dead, hasLimit()).ifPresent(broken -> {
-            throw region.invariants().violated(broken.invariant(), broken.example());
-        });
+        history.check(jobs, dead, hasLimit()).ifPresent(this::fail);
+        scheduler.runFor(PULL_IDLE_MS);
         hosts.killAll();
+    }
+
+    private void fail(QueueHistory.Violation broken) {
+        throw region.invariants().violated(broken.invariant(), broken.example());
+    }
+
+    private void writeDelayedBacklog() {
+        SimRng rng = scheduler.rng("delays");
+        region.useHeaders(() -> rng.chance(hasKeyOrder() ? 100 : 700)
+                ? List.of(new RecordHeader(
+                        DeliveryDelay.HEADER,
+                        Long.toString(rng.between(1, PHASE_MS)).getBytes(UTF_8)))
+                : List.of());
+        region.writeBatches(600);
+    }
+
+    private static long dueMs(RecordCursor record) {
+        return record.headers().stream()
+                .mapToLong(delay -> record.timestamp() + DeliveryDelay.parse(ByteBuffer.wrap(delay.value())))
+                .max()
+                .orElse(0);
     }
 
     private boolean hasLimit() {

@@ -11,6 +11,7 @@ import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.metadata.v1.PartitionMirror;
 import io.lograft.proto.metadata.v1.TopicMirror;
 import io.lograft.proto.v1.AlterLinkRequest;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,6 +56,7 @@ final class Region {
     private final LinkInvariants invariants;
     private final SimRng rng;
     private final List<FaultInjector> injectors = new ArrayList<>();
+    private Supplier<List<RecordHeader>> headers = List::of;
     private boolean writing;
     private boolean hurrying;
     private int unanswered;
@@ -199,6 +202,11 @@ final class Region {
         writing = true;
     }
 
+    /** From now on, each record has the next of these. */
+    void useHeaders(Supplier<List<RecordHeader>> next) {
+        headers = next;
+    }
+
     void writeBatches(long count) {
         long enough = acknowledged + count;
         writing = true;
@@ -223,7 +231,7 @@ final class Region {
                                 .put(writer)
                                 .putInt(written++)
                                 .array(),
-                        List.of());
+                        headers.get());
             }
             unanswered++;
             operator.calls()

@@ -1,10 +1,19 @@
 package io.lograft.torture.queue;
 
+import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_REJECT;
+import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_RELEASE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lograft.proto.QueueDecision;
+import io.lograft.proto.batch.DeadLetterHeaders;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.torture.queue.QueueHistory.Job;
 import io.lograft.torture.queue.QueueHistory.Place;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -62,5 +71,28 @@ class QueueHistoryTest {
         accept(SECOND);
         accept(FIRST);
         assertEquals("KeyOrder", verdict());
+    }
+
+    @Test
+    void aLaterAttemptMustNotComeBeforeTheEndOfAConfirmedDelay() {
+        accept(FIRST);
+        history.onDecision(SECOND, 1, new QueueDecision(QUEUE_OUTCOME_RELEASE, OptionalLong.of(1), "", 0))
+                .run();
+        history.onDelivery(SECOND, 1);
+        assertEquals("", verdict(SECOND));
+        history.onDelivery(SECOND, 2);
+        assertEquals("NotEarly", verdict(SECOND));
+    }
+
+    @Test
+    void aDeadLetterHasTheReasonOfTheConfirmedReject() {
+        List<RecordHeader> letter = new ArrayList<>(List.of(
+                new RecordHeader(DeadLetterHeaders.PARTITION, "0".getBytes(UTF_8)),
+                new RecordHeader(DeadLetterHeaders.OFFSET, "0".getBytes(UTF_8))));
+        history.onDecision(FIRST, 1, new QueueDecision(QUEUE_OUTCOME_REJECT, OptionalLong.empty(), "bad", 0))
+                .run();
+        assertEquals("ReasonsArrive", history.checkLetter(letter).orElseThrow().invariant());
+        letter.add(new RecordHeader(DeadLetterHeaders.REASON, "bad".getBytes(UTF_8)));
+        assertEquals(Optional.empty(), history.checkLetter(letter));
     }
 }

@@ -1,9 +1,9 @@
 package io.lograft.client.core.queue;
 
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.LeaseDecisions;
 import io.lograft.proto.v1.LeaseRange;
-import io.lograft.proto.v1.QueueOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,20 +15,20 @@ final class Decisions {
     private final List<Consumer<Error>> receivers = new ArrayList<>();
     private LeaseRange.@Nullable Builder last;
 
+    private @Nullable QueueDecision lastDecision;
+
     Decisions(long id, int partition) {
         this.message = LeaseDecisions.newBuilder().setId(id).setPartition(partition);
     }
 
-    void add(long offset, int deliveryCount, QueueOutcome outcome, Consumer<Error> then) {
+    void add(long offset, int deliveryCount, QueueDecision decision, Consumer<Error> then) {
         if (last == null
                 || offset < 0
                 || offset != last.getOffset() + last.getLength()
                 || deliveryCount != last.getDeliveryCount()
-                || outcome.getNumber() != last.getOutcomeValue()) {
-            last = message.addRangesBuilder()
-                    .setOffset(offset)
-                    .setDeliveryCount(deliveryCount)
-                    .setOutcome(outcome);
+                || !decision.equals(lastDecision)) {
+            last = decision.addTo(message.addRangesBuilder().setOffset(offset).setDeliveryCount(deliveryCount));
+            lastDecision = decision;
         }
         last.setLength(last.getLength() + 1);
         receivers.add(then);

@@ -10,6 +10,7 @@ import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.TopicId;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.LeaseFailure;
@@ -22,11 +23,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
-/** A worker's stream to one leader. Its locks end with it. Owned by the worker's loop. */
+/** A worker's stream to one leader. Its locks end with it, unless they have an ID. Owned by the worker's loop. */
 public final class Lease {
     /** The records that one request may ask for, or decide about. */
     static final int RECORDS_MAX = 10_000;
+
+    /** Further decisions go into the next request. */
+    private static final int REASON_CHARACTERS_MAX = 64 << 10;
 
     private static final long PAUSE_MS = 50;
 
@@ -62,6 +67,14 @@ public final class Lease {
     private LeaseRequest.Builder outgoing;
     private List<Integer> partitions = List.of();
     private int unsentRecords;
+    private int unsentReasonCharacters;
+    private LongSupplier lockIds = () -> 0;
+
+    /** Of the last response. */
+    private long lockId;
+
+    private boolean broughtSuspect;
+    private volatile boolean takesDetails;
     private long lastId;
 
     /** The records that the fetch in progress asks for; 0 without one. */
@@ -88,6 +101,26 @@ public final class Lease {
         this.heardMs = loop.clock().monotonicMs();
         this.outgoing = LeaseRequest.newBuilder().setStart(start).setWorkerId(workerId);
         this.link = net.open(leader, Rpc.LEASE, new Responses(), loop);
+    }
+
+    /** Its fetches lock records under these IDs, so that the locks outlast it. */
+    void lockUnder(LongSupplier ids) {
+        lockIds = ids;
+    }
+
+    /** Of the records in the last response; 0 if their locks end with this lease. */
+    public long lockId() {
+        return lockId;
+    }
+
+    /** With a {@link #lockId}: whether one of those records is a suspect. */
+    public boolean broughtSuspect() {
+        return broughtSuspect;
+    }
+
+    /** Whether the leader has said that it honours delays and reasons. An older one would ignore them. From any thread. */
+    public boolean takesDetails() {
+        return takesDetails;
     }
 
     void read(TopicId topic, List<Integer> led) {
@@ -123,7 +156,7 @@ public final class Lease {
         return !dry || contended;
     }
 
-    boolean hasAnswered() {
+    public boolean hasAnswered() {
         return answered;
     }
 
@@ -155,7 +188,7 @@ public final class Lease {
         asked = recordsMax;
         waits = wait;
         cancelled = false;
-        outgoing.getFetchBuilder().setRecordsMax(recordsMax).setWait(wait);
+        outgoing.getFetchBuilder().setRecordsMax(recordsMax).setWait(wait).setLockId(lockIds.getAsLong());
     }
 
     /** Ends a fetch that waits for records, or for a quota. */
@@ -167,15 +200,17 @@ public final class Lease {
     }
 
     /** {@code then} gets the result later: an error, or the empty one. The lease must not be lost or closed. */
-    public void acknowledge(int partition, long offset, int deliveryCount, QueueOutcome outcome, Consumer<Error> then) {
+    public void acknowledge(
+            int partition, long offset, int deliveryCount, QueueDecision decision, Consumer<Error> then) {
         Decisions decisions = unsent.get(partition);
         if (decisions == null) {
             decisions = new Decisions(++lastId, partition);
             unsent.put(partition, decisions);
             unanswered.put(lastId, decisions.receivers());
         }
-        decisions.add(offset, deliveryCount, outcome, then);
-        if (++unsentRecords == RECORDS_MAX) {
+        decisions.add(offset, deliveryCount, decision, then);
+        unsentReasonCharacters += decision.reason().length();
+        if (++unsentRecords == RECORDS_MAX || unsentReasonCharacters >= REASON_CHARACTERS_MAX) {
             flush();
         }
     }
@@ -187,7 +222,7 @@ public final class Lease {
                 record.partition(),
                 record.offset(),
                 record.deliveryCount(),
-                QueueOutcome.QUEUE_OUTCOME_RETURN,
+                QueueDecision.of(QueueOutcome.QUEUE_OUTCOME_RETURN).withLockId(lockId),
                 result -> {}));
     }
 
@@ -200,6 +235,7 @@ public final class Lease {
         unsent.values().forEach(decisions -> outgoing.addDecisions(decisions.message()));
         unsent.clear();
         unsentRecords = 0;
+        unsentReasonCharacters = 0;
         if (outgoing.getDecisionsCount() > 0
                 || outgoing.hasFetch()
                 || outgoing.getCancel()
@@ -262,6 +298,9 @@ public final class Lease {
             heardMs = loop.clock().monotonicMs();
             pingedMs = -1;
             answered = true;
+            takesDetails |= response.getTakesDetails();
+            lockId = response.getLockId();
+            broughtSuspect = response.getHasSuspect();
             response.getResultsList().forEach(this::onResult);
             // A result's receiver may have ended the worker.
             if (closed) {

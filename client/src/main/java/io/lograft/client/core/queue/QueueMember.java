@@ -67,6 +67,9 @@ public final class QueueMember {
         /** Returns how many of the first records it takes. The others are given back. */
         int onRecords(Lease from, List<LeasedRecord> records);
 
+        /** A fetch could not read a partition, and is repeated. */
+        default void onFetchFailed(Error why) {}
+
         /** The lease's locks have ended. */
         void onLost(Lease lease);
 
@@ -98,7 +101,9 @@ public final class QueueMember {
     private final Set<Integer> resting = new HashSet<>();
     private @Nullable TopicId topic;
     private @Nullable TopicView routed;
+    private boolean routing;
     private boolean joined;
+    private boolean pulls;
     private boolean left;
 
     /** {@code host} is the worker's address if that is not the connection's, and empty otherwise. */
@@ -134,11 +139,46 @@ public final class QueueMember {
     /** Once, when the topic is found. */
     public void join(TopicId found) {
         if (!left) {
+            watch(found);
+            member.subscribe(GroupSubscription.to(List.of(start.getTopic())));
+        }
+    }
+
+    /** Connects to the leaders for locks that have an ID. A decision about those needs no {@link #join}, which may follow. At most once. */
+    public void connectForPulls(TopicId found) {
+        if (!left) {
+            pulls = true;
+            watch(found);
+            beginRouting();
+        }
+    }
+
+    private void watch(TopicId found) {
+        if (topic == null) {
             topic = found;
             // Keeps the topic in the watch.
             var unused = metadata.topic(start.getTopic(), CHECK_MS);
-            member.subscribe(GroupSubscription.to(List.of(start.getTopic())));
         }
+    }
+
+    private void beginRouting() {
+        if (!routing) {
+            routing = true;
+            metadata.addListener(events);
+            metadata.beginWatching();
+            route();
+            check();
+        }
+    }
+
+    /** Whether the coordinator has admitted it. */
+    public boolean hasJoined() {
+        return joined;
+    }
+
+    /** Of the topic, as far as it knows. */
+    public int partitionCount() {
+        return routed == null ? 0 : routed.partitions().size();
     }
 
     public Leases leases() {
@@ -160,7 +200,7 @@ public final class QueueMember {
         List<Lease> open = List.copyOf(byBroker.values());
         byBroker.clear();
         open.forEach(Lease::close);
-        if (joined) {
+        if (routing) {
             metadata.endWatching();
             metadata.removeListener(events);
         }
@@ -179,10 +219,10 @@ public final class QueueMember {
             member.settle(update.assignment());
             if (!joined) {
                 joined = true;
-                metadata.addListener(events);
-                metadata.beginWatching();
-                route();
-                check();
+                if (routing) {
+                    worker.onChanged();
+                }
+                beginRouting();
             }
         }
     }
@@ -237,11 +277,20 @@ public final class QueueMember {
         for (int broker : led.keySet()) {
             Address address = view.address(broker);
             if (address != null && !resting.contains(broker)) {
-                byBroker.computeIfAbsent(broker, absent -> new Lease(net, loop, address, start, workerId, events));
+                byBroker.computeIfAbsent(broker, absent -> open(address));
             }
         }
         byBroker.forEach((broker, lease) -> lease.read(id, led.getOrDefault(broker, List.of())));
         worker.onChanged();
+    }
+
+    private Lease open(Address leader) {
+        // Pulls come from many workers.
+        Lease lease = new Lease(net, loop, leader, start, pulls ? 0 : workerId, events);
+        if (pulls) {
+            lease.lockUnder(() -> (rng.nextLong() >>> 1) | 1);
+        }
+        return lease;
     }
 
     private void reconnectLater(int broker, Lease lost, Closed cause) {
@@ -301,6 +350,7 @@ public final class QueueMember {
             }
             if (Failures.code(error) != ErrorCode.NONE) {
                 warn(from, error);
+                worker.onFetchFailed(error);
                 metadata.hedge();
             }
             worker.onChanged();

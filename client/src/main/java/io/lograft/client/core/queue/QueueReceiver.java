@@ -8,6 +8,7 @@ import io.lograft.base.Rng;
 import io.lograft.client.core.ClientCounters;
 import io.lograft.client.core.Failures;
 import io.lograft.client.core.MetadataWatch;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueStart;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueReceiver {
     private static final long TICK_MS = 100;
     private static final long FIND_MS = 10_000;
+    private static final QueueDecision RETURN = QueueDecision.of(QueueOutcome.QUEUE_OUTCOME_RETURN);
 
     private final String topic;
     private final int recordsMax;
@@ -82,8 +84,13 @@ public final class QueueReceiver {
             return decided.get();
         }
 
-        private void acknowledge(QueueOutcome outcome, Consumer<Error> then) {
-            lease.acknowledge(place.partition(), place.offset(), record.deliveryCount(), outcome, then);
+        /** Whether a decision may have a delay or a reason. */
+        public boolean takesDetails() {
+            return lease.takesDetails();
+        }
+
+        private void acknowledge(QueueDecision decision, Consumer<Error> then) {
+            lease.acknowledge(place.partition(), place.offset(), record.deliveryCount(), decision, then);
         }
     }
 
@@ -147,12 +154,24 @@ public final class QueueReceiver {
 
     /** From any thread. */
     public CompletableFuture<Void> decide(Held held, QueueOutcome outcome) {
+        return decide(held, QueueDecision.of(outcome));
+    }
+
+    /** Throws instead of deciding if the delay or the reason cannot be honoured. From any thread. */
+    public CompletableFuture<Void> decide(Held held, QueueDecision decision) {
+        String problem = decision.problem();
+        if (problem != null) {
+            throw new LograftException(ErrorCode.INVALID_REQUEST, problem);
+        }
+        if (decision.hasDetails() && !held.takesDetails()) {
+            throw new LograftException(ErrorCode.UNSUPPORTED_VERSION, QueueDecision.DETAILS_UNSUPPORTED);
+        }
         CompletableFuture<Void> result = new CompletableFuture<>();
         if (held.decided.getAndSet(true)) {
             result.completeExceptionally(new LograftException(
                     ErrorCode.INVALID_REQUEST,
                     "the delivery of offset " + held.record.offset() + " was decided before; decide once"));
-        } else if (!inbox.decide(() -> send(held, outcome, result))) {
+        } else if (!inbox.decide(() -> send(held, decision, result))) {
             result.completeExceptionally(Failures.closed("worker"));
         }
         return result;
@@ -190,7 +209,8 @@ public final class QueueReceiver {
         }
     }
 
-    private void send(Held held, QueueOutcome outcome, CompletableFuture<Void> result) {
+    private void send(Held held, QueueDecision decision, CompletableFuture<Void> result) {
+        QueueOutcome outcome = decision.outcome();
         if (!holding.remove(held.place, held)) {
             result.completeExceptionally(new LograftException(
                     ErrorCode.LOCK_LOST,
@@ -200,7 +220,7 @@ public final class QueueReceiver {
         if (outcome == QueueOutcome.QUEUE_OUTCOME_ACCEPT || outcome == QueueOutcome.QUEUE_OUTCOME_REJECT) {
             finishes.put(held.place, held);
         }
-        held.acknowledge(outcome, error -> {
+        held.acknowledge(decision, error -> {
             boolean confirmed = Failures.code(error) == ErrorCode.NONE;
             if (finishes.remove(held.place, held) && held.repeat != null) {
                 resume(held.repeat, confirmed);
@@ -232,7 +252,7 @@ public final class QueueReceiver {
         if (finished) {
             holding.remove(repeat.place, repeat);
         } else if (finishing) {
-            send(repeat, QueueOutcome.QUEUE_OUTCOME_RETURN, new CompletableFuture<>());
+            send(repeat, RETURN, new CompletableFuture<>());
         } else if (repeat.equals(holding.get(repeat.place))) {
             inbox.offer(List.of(repeat));
         }
@@ -241,7 +261,7 @@ public final class QueueReceiver {
     /** Of the records that the application has not taken. Returns whether there was one. */
     private boolean giveBack(Predicate<Held> which) {
         List<Held> given = inbox.withdraw(which);
-        given.forEach(held -> send(held, QueueOutcome.QUEUE_OUTCOME_RETURN, new CompletableFuture<>()));
+        given.forEach(held -> send(held, RETURN, new CompletableFuture<>()));
         return !given.isEmpty();
     }
 
@@ -264,7 +284,7 @@ public final class QueueReceiver {
 
     private void renew(Held held, long sentMs) {
         held.renewAtMs = Long.MAX_VALUE;
-        held.acknowledge(QueueOutcome.QUEUE_OUTCOME_RENEW, error -> {
+        held.acknowledge(QueueDecision.of(QueueOutcome.QUEUE_OUTCOME_RENEW), error -> {
             ErrorCode code = Failures.code(error);
             if (code == ErrorCode.NONE) {
                 held.renewAtMs = sentMs + held.record.lockMs() / 3;

@@ -18,6 +18,7 @@ import io.lograft.base.StreamType;
 import io.lograft.base.TopicId;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.v1.Error;
@@ -95,7 +96,11 @@ class LeasesTest {
         List<Integer> codes = new ArrayList<>();
         for (int offset = 0; offset < 4; offset++) {
             first.lease.acknowledge(
-                    0, offset, 1, QueueOutcome.QUEUE_OUTCOME_ACCEPT, result -> codes.add(result.getCodeValue()));
+                    0,
+                    offset,
+                    1,
+                    QueueDecision.of(QueueOutcome.QUEUE_OUTCOME_ACCEPT),
+                    result -> codes.add(result.getCodeValue()));
         }
         int lost = ErrorCode.LOCK_LOST.number();
         first.answer(LeaseResponse.newBuilder()

@@ -1,10 +1,12 @@
 package io.lograft.dataplane.group.image;
 
+import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupState;
 import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.proto.group.v1.GroupRecord;
+import io.lograft.proto.group.v1.ShareClaim;
 
 /**
  * One group. Its parts change by records of their own, which compaction may leave in any order; so each stands without the
@@ -16,10 +18,20 @@ import io.lograft.proto.group.v1.GroupRecord;
  * @param offsets how far it has come
  */
 public record GroupImage(
-        GroupRecord record, Members members, Assignments assignments, Offsets offsets, GroupTransactions transactions) {
+        GroupRecord record,
+        Members members,
+        Assignments assignments,
+        Offsets offsets,
+        GroupTransactions transactions,
+        SharePages pages) {
     /** A group that does not exist. */
     public static final GroupImage NONE = new GroupImage(
-            GroupRecord.getDefaultInstance(), Members.NONE, Assignments.NONE, Offsets.NONE, GroupTransactions.NONE);
+            GroupRecord.getDefaultInstance(),
+            Members.NONE,
+            Assignments.NONE,
+            Offsets.NONE,
+            GroupTransactions.NONE,
+            SharePages.NONE);
 
     /** The protocol type of consumers. */
     public static final String CONSUMER_TYPE = "consumer";
@@ -43,6 +55,14 @@ public record GroupImage(
 
     public boolean isShare() {
         return type() == GroupType.SHARE;
+    }
+
+    /** The partition's claim with all of its pages. */
+    public ShareClaim claimWithPages(TopicIdPartition id) {
+        ShareClaim claim = offsets.claim(id);
+        return claim.getToken() == 0
+                ? claim
+                : claim.toBuilder().addAllPages(pages.of(id).values()).build();
     }
 
     /** How it stands. */
@@ -125,7 +145,8 @@ public record GroupImage(
                         + HeapBytes.of(record.getClassic().getProtocolType())
                         + membershipBytes()
                         + offsets.bytes()
-                        + transactions.bytes();
+                        + transactions.bytes()
+                        + pages.bytes();
     }
 
     boolean isNone() {
@@ -133,26 +154,31 @@ public record GroupImage(
                 && members.isEmpty()
                 && assignments.isEmpty()
                 && offsets.size() == 0
-                && transactions.bytes() == 0;
+                && transactions.bytes() == 0
+                && pages.bytes() == 0;
     }
 
     GroupImage with(GroupRecord changed) {
-        return new GroupImage(changed, members, assignments, offsets, transactions);
+        return new GroupImage(changed, members, assignments, offsets, transactions, pages);
     }
 
     GroupImage with(Members changed) {
-        return new GroupImage(record, changed, assignments, offsets, transactions);
+        return new GroupImage(record, changed, assignments, offsets, transactions, pages);
     }
 
     GroupImage with(Assignments changed) {
-        return new GroupImage(record, members, changed, offsets, transactions);
+        return new GroupImage(record, members, changed, offsets, transactions, pages);
     }
 
     GroupImage with(Offsets changed) {
-        return new GroupImage(record, members, assignments, changed, transactions);
+        return new GroupImage(record, members, assignments, changed, transactions, pages);
     }
 
     GroupImage with(GroupTransactions changed) {
-        return new GroupImage(record, members, assignments, offsets, changed);
+        return new GroupImage(record, members, assignments, offsets, changed, pages);
+    }
+
+    GroupImage with(SharePages changed) {
+        return new GroupImage(record, members, assignments, offsets, transactions, changed);
     }
 }

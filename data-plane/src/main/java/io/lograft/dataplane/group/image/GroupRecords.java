@@ -21,6 +21,7 @@ import io.lograft.proto.group.v1.OffsetRecord;
 import io.lograft.proto.group.v1.PendingOffset;
 import io.lograft.proto.group.v1.ReconciliationRecord;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.SharePage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -125,6 +126,20 @@ public final class GroupRecords {
                         .setShare(claim)
                         .build()
                         .toByteArray());
+    }
+
+    /** A page of a share group; without records, it is gone. */
+    public static StateRecord page(String group, TopicIdPartition id, SharePage page) {
+        return new StateRecord(
+                GroupRecordKey.newBuilder()
+                        .setGroup(group)
+                        .setKind(GroupRecordKind.GROUP_RECORD_KIND_SHARE_PAGE)
+                        .setTopicId(bytes(id.topicId().toBytes()))
+                        .setPartition(id.partition())
+                        .setPage(page.getId())
+                        .build()
+                        .toByteArray(),
+                page.getCount() == 0 ? null : page.toByteArray());
     }
 
     /** The same committed offset, as one that a cluster link has copied. */

@@ -17,6 +17,7 @@ import io.lograft.proto.group.v1.GroupType;
 import io.lograft.proto.group.v1.MemberRecord;
 import io.lograft.proto.group.v1.OffsetRecord;
 import io.lograft.proto.group.v1.ReconciliationRecord;
+import io.lograft.proto.group.v1.SharePage;
 import java.util.ArrayList;
 import java.util.List;
 import org.pcollections.PSortedMap;
@@ -61,6 +62,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                                                             key.getProducerId(),
                                                             GroupTransactionRecord.parseFrom(value),
                                                             timestampMs)));
+                case GROUP_RECORD_KIND_SHARE_PAGE -> image.with(key.getGroup(), group.with(pages(group, key, value)));
                 case GROUP_RECORD_KIND_UNSPECIFIED, UNRECOGNIZED ->
                     throw new IllegalStateException("a record of __consumer_offsets has the kind " + key.getKindValue()
                             + ", which this version does not support; run the newer version that wrote it");
@@ -165,5 +167,12 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                                 record.getOrigin(),
                                 record.getRewoundFrom(),
                                 record.getShare()));
+    }
+
+    private static SharePages pages(GroupImage group, GroupRecordKey key, byte[] value)
+            throws InvalidProtocolBufferException {
+        TopicIdPartition id =
+                new TopicIdPartition(TopicId.fromBytes(key.getTopicId().toByteArray()), key.getPartition());
+        return group.pages().with(id, key.getPage(), value == null ? null : SharePage.parseFrom(value));
     }
 }

@@ -13,6 +13,7 @@ import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.SharePage;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.internal.v1.ShareState;
 import io.lograft.proto.internal.v1.TransactionResponse;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record StoreShareState(ShareState state, TopicCatalog topics, long token)
         implements Operation<GroupsImage, TransactionResponse> {
+    private static final int RESPONSE_PAGE_BYTES = 256 << 10;
+
     @Override
     public Decision<StateRecord, TransactionResponse> decide(GroupsImage image, long nowMs) {
         GroupImage group = image.group(state.getGroup());
@@ -58,6 +61,13 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
         ShareClaim before = group.offsets().claim(id);
         if (before.getLeaderEpoch() > state.getClaim().getLeaderEpoch()) {
             return fenced();
+        }
+        List<StateRecord> leftOver = ForgetPages.leftOver(state.getGroup(), group, id);
+        if (!leftOver.isEmpty()) {
+            return new Decision<>(
+                    leftOver,
+                    TransactionResponses.refused(
+                            ErrorCode.NOT_READY, "the queue's state from before its reset is being deleted"));
         }
         boolean begins =
                 state.getStartsCount() > id.partition() && group.offsets().size(id.topicId()) == 0;
@@ -86,8 +96,22 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
                         .setShare(state.toBuilder()
                                 .clearStarts()
                                 .setOffset(offset)
-                                .setClaim(claim))
+                                .setClaim(claim.toBuilder().addAllPages(pages(group, id, 0))))
                         .build());
+    }
+
+    /** As many as one response takes. */
+    private static List<SharePage> pages(GroupImage group, TopicIdPartition id, long fromId) {
+        List<SharePage> pages = new ArrayList<>();
+        int bytes = 0;
+        for (SharePage page : group.pages().of(id).tailMap(fromId).values()) {
+            pages.add(page);
+            bytes += page.getSerializedSize();
+            if (bytes >= RESPONSE_PAGE_BYTES) {
+                break;
+            }
+        }
+        return pages;
     }
 
     /** Stores the start of the topic's other partitions, so that it does not depend on when their first worker comes. */
@@ -114,11 +138,20 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
         if (before.getToken() != state.getClaim().getToken()) {
             return fenced();
         }
+        if (state.hasPagesFrom()) {
+            ShareClaim.Builder next = ShareClaim.newBuilder().addAllPages(pages(group, id, state.getPagesFrom()));
+            return Decision.noChange(TransactionResponse.newBuilder()
+                    .setShare(ShareState.newBuilder().setClaim(next))
+                    .build());
+        }
         if (state.getClaim().getSequence() <= before.getSequence()) {
             return Decision.noChange(written(before));
         }
-        ShareClaim claim = withoutBusyHolders(group, id, nowMs);
-        return new Decision<>(records(group, id, state.getOffset(), knownPartitions, claim), written(claim));
+        ShareClaim claim =
+                withoutBusyHolders(group, id, nowMs).toBuilder().clearPages().build();
+        List<StateRecord> records = new ArrayList<>(records(group, id, state.getOffset(), knownPartitions, claim));
+        state.getClaim().getPagesList().forEach(page -> records.add(GroupRecords.page(state.getGroup(), id, page)));
+        return new Decision<>(records, written(claim));
     }
 
     /** Leaves out the workers that hold a suspect of another partition. Only the coordinator sees all leaders of a queue. Every renewal is a write, so an older state than the lock duration is that of a failed leader. */

@@ -161,7 +161,15 @@ final class Attachment {
     void acknowledge(List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {
         post(
                 at -> at.acknowledge(this, acknowledgements, atomic, codes -> own.execute(() -> then.accept(codes))),
-                () -> then.accept(List.of(ErrorCode.LOCK_LOST)));
+                // A stored lock outlasts its window.
+                () -> then.accept(List.of(
+                        acknowledgements.stream().anyMatch(Acknowledgement::hasLockId)
+                                ? ErrorCode.NOT_LEADER
+                                : ErrorCode.LOCK_LOST)));
+    }
+
+    void handOver(List<Taken.Delivery> records) {
+        post(at -> at.handOver(this, records), () -> {});
     }
 
     private void post(Consumer<SharePartition> action, Runnable ifEnded) {

@@ -97,7 +97,11 @@ final class DeadLetterBatch implements QueueRecords.Visitor {
                         .flatMapToInt(header -> header.key().chars())
                         .filter(c -> c == REPLACEMENT)
                         .count();
-        long deadLetterBytes = OVERHEAD_BYTES + bytes + growth + led.group.getBytes(UTF_8).length;
+        long deadLetterBytes = OVERHEAD_BYTES
+                + bytes
+                + growth
+                + led.group.getBytes(UTF_8).length
+                + dead.reason().getBytes(UTF_8).length;
         List<RecordHeader> headers = new ArrayList<>();
         Set<String> origins = new LinkedHashSet<>();
         for (RecordHeader header : own) {
@@ -129,6 +133,9 @@ final class DeadLetterBatch implements QueueRecords.Visitor {
         headers.add(text(DeadLetterHeaders.GROUP, led.group));
         headers.add(text(DeadLetterHeaders.DELIVERY_COUNT, dead.count()));
         headers.add(text(DeadLetterHeaders.MESSAGE, cause(dead, record != null)));
+        if (!dead.reason().isEmpty()) {
+            headers.add(text(DeadLetterHeaders.REASON, dead.reason()));
+        }
         if (!origins.isEmpty()) {
             headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
         }

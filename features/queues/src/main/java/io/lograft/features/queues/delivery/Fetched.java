@@ -15,7 +15,11 @@ import java.util.Map;
  * @param memory covers the batches; the receiver releases it
  */
 public record Fetched(
-        List<Part> parts, Map<TopicIdPartition, Refusal> refused, boolean contended, MemoryPool.Reservation memory) {
+        List<Part> parts,
+        Map<TopicIdPartition, Refusal> refused,
+        boolean contended,
+        boolean hasSuspect,
+        MemoryPool.Reservation memory) {
     /** The size of the batches. */
     public long bytes() {
         return parts.stream()

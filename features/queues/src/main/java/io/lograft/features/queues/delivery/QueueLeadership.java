@@ -17,6 +17,7 @@ final class QueueLeadership {
     final int leaderEpoch;
     private final long wallAheadMs;
     private boolean over;
+    private boolean pagesFull;
 
     QueueLeadership(LoopQueues here, String group, TopicIdPartition id, int leaderEpoch) {
         this.here = here;
@@ -43,6 +44,11 @@ final class QueueLeadership {
         return over;
     }
 
+    /** Whether the formats and the memory of this node and of the coordinator allow more parked records. */
+    boolean mayPark() {
+        return !pagesFull && node().hasPullFormats() && node().hasSpareMemory();
+    }
+
     void end() {
         over = true;
         node().starts().endTurn(this);
@@ -66,6 +72,8 @@ final class QueueLeadership {
         state.setGroup(group).setTopicId(Messages.bytes(id.topicId())).setPartition(id.partition());
         node().states().store(state.build(), loop(), response -> {
             if (!over) {
+                ShareState stored = response.stored();
+                pagesFull = response.failed() || (stored != null && stored.getPagesFull());
                 reply.accept(response);
             }
         });

@@ -46,6 +46,21 @@ record QueueNode(
         return image().level().number() >= FeatureLevel.QUEUE_RETRIES;
     }
 
+    /** Whether every node knows pages, stored locks and reasons. */
+    boolean hasPullFormats() {
+        return image().level().number() >= FeatureLevel.QUEUE_PULLS;
+    }
+
+    /** Whether pages may grow. With the windows' third, they stay below the use of the pool at which connections are refused. */
+    boolean hasSpareMemory() {
+        return memory.connections().bytesInFlight() < memory.connections().bytesMax() / 5 * 2;
+    }
+
+    /** Reasons count as part of their windows, and may take these a little beyond their third. */
+    boolean hasMemoryForReasons() {
+        return grownBytes.get() < memory.connections().bytesMax() / 5 * 2;
+    }
+
     /** How many records a window may hold now: its setting, or its equal part of a third of the pool, as far as other windows have left that free. */
     int capacity(Window window) {
         long third = memory.connections().bytesMax() / 3;

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
+import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
@@ -18,7 +19,10 @@ import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.group.GroupNames;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.InternalTopics;
+import io.lograft.metadata.op.TopicSettings;
+import io.lograft.proto.QueueDecision;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +103,28 @@ public final class Queues {
                         "this node does not lead " + topic + "-" + id.partition() + "; refresh the metadata");
     }
 
+    /** Whether delays, reasons and lock IDs are honoured. */
+    public boolean takesDetails() {
+        return node.hasPullFormats();
+    }
+
+    /** Why a decision about a record of the topic is refused; null if it is not. */
+    public @Nullable String problem(TopicId topic, QueueDecision decision) {
+        if (!decision.hasDetails()) {
+            return null;
+        }
+        if (!takesDetails()) {
+            return QueueDecision.DETAILS_UNSUPPORTED;
+        }
+        TopicImage known = node.image().topic(topic);
+        long delayMs = decision.delayMs().orElse(0);
+        long retentionMs = known == null || delayMs <= 0 ? -1 : retentionMs(known);
+        return retentionMs < 0 || delayMs < retentionMs
+                ? decision.problem()
+                : "the delay is " + delayMs + " ms, and the record may be deleted after retention.ms=" + retentionMs
+                        + "; shorten the delay, or raise that setting";
+    }
+
     /** Keeps a fetch to an eighth of the pool, and to its caller's quota. */
     int fetchBytesMax(Caller caller) {
         return (int) Math.min(
@@ -119,5 +145,10 @@ public final class Queues {
             inOrder.add(created);
             return created;
         });
+    }
+
+    private static long retentionMs(TopicImage topic) {
+        TopicSettings settings = TopicSettings.of(topic.configs());
+        return settings.delete() ? settings.retentionMs() : -1;
     }
 }

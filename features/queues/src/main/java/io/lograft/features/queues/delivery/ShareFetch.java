@@ -167,7 +167,8 @@ final class ShareFetch {
             if (next != null && !parts.containsKey(next)) {
                 undelivered.add(next);
                 next.take(
-                        new Limit(limit.records() - records, limit.bytes() - bytes, limit.wholeBatches()),
+                        new Limit(
+                                limit.records() - records, limit.bytes() - bytes, limit.wholeBatches(), limit.lockId()),
                         mayWait && held && yieldedAt.add(next),
                         (taken, lockMs, waits, contended) -> onTaken(new Part(next, taken, lockMs, contended), waits),
                         committed -> onStored(next, committed));
@@ -313,7 +314,9 @@ final class ShareFetch {
                         ? ErrorCode.NONE
                         : refused.values().iterator().next().code());
         boolean contended = !parts.isEmpty() && parts.values().stream().allMatch(Part::contended);
-        then.accept(new Fetched(List.copyOf(read.values()), refused, contended, memory.reservation()));
+        boolean hasSuspect =
+                parts.values().stream().anyMatch(part -> part.taken().suspect());
+        then.accept(new Fetched(List.copyOf(read.values()), refused, contended, hasSuspect, memory.reservation()));
     }
 
     /** The session has ended. */

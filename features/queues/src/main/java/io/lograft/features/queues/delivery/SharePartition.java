@@ -16,6 +16,7 @@ import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueueOutcome;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,11 @@ final class SharePartition {
     private final Set<Attachment> waiting = new LinkedHashSet<>();
     private final long openedMs;
     private @Nullable Open open;
-    private Supplier<String> loadFailure = () -> "";
+    private final WindowLoad load;
+
+    /** Decisions about stored locks, which wait until the window has its stored records. Each runs with the code that ends its wait. */
+    private final List<Consumer<ErrorCode>> early = new ArrayList<>(0);
+
     private @Nullable Map<String, String> clusterConfigs;
 
     /** Waiting workers are woken one after the other, each once the last has taken records or declined. */
@@ -74,29 +78,36 @@ final class SharePartition {
     private String undecodable = "";
     private long undecodableUntilMs;
     private long chargedBytes;
+    private long chargedSlotBytes;
     private boolean pumpDue;
 
     SharePartition(QueueLeadership led, Runnable onClosed) {
         this.led = led;
         this.onClosed = onClosed;
         this.openedMs = led.nowMs();
+        this.load = new WindowLoad(led, this::chargeOrClose, this::onLoaded, this::onFenced);
     }
 
     void load() {
-        WindowLoad load = new WindowLoad(led, this::onLoaded, this::onFenced);
-        loadFailure = load::lastFailure;
         led.loop().execute(load::start);
         tickAt(openedMs + TICK_MS);
     }
 
-    private void onLoaded(Window window, ShareClaim claim) {
-        long bytes = grownBytes(window);
-        if (bytes > 0 && !led.node().memory().connections().tryTake(bytes)) {
+    /** Returns whether the pool has this many bytes in all for the window. */
+    private boolean chargeOrClose(long bytes) {
+        if (bytes > chargedBytes && !led.node().memory().connections().tryTake(bytes - chargedBytes)) {
             close(new Refusal(ErrorCode.THROTTLED, led.node().memory().connectionsFull()));
+            return false;
+        }
+        chargedBytes = Math.max(chargedBytes, bytes);
+        return true;
+    }
+
+    private void onLoaded(Window window, ShareClaim claim) {
+        if (!chargeOrClose(grownBytes(window) + window.parked().bytes())) {
             return;
         }
-        chargedBytes = bytes;
-        led.node().grownBytes().addAndGet(bytes);
+        charge(grownBytes(window), window.parked().bytes());
         window.postponeFailedSuspects(led.nowMs());
         StateWrites writes = new StateWrites(led, claim, this::content, this::onCommitted, this::onFenced);
         open = new Open(
@@ -122,10 +133,14 @@ final class SharePartition {
         return new StateWrites.Content(
                 window.startOffset(),
                 stored.build().toByteString(),
-                withSuspects ? window.suspectHolders() : List.of());
+                withSuspects ? window.suspectHolders() : List.of(),
+                window.parked().store());
     }
 
     private void onCommitted(List<Long> refusedHolders) {
+        if (open != null) {
+            open.window().parked().onStored();
+        }
         if (open != null && !refusedHolders.isEmpty()) {
             for (Holder holder : open.window().withdrawSuspects(refusedHolders)) {
                 led.loop().schedule(BARRED_MS, () -> holder.setBarred(false));
@@ -178,9 +193,9 @@ final class SharePartition {
         }
         Taken taken = open.window().acquire(worker.holder, limit);
         if (!taken.isEmpty()) {
-            if (taken.suspect() || open.window().settings().keyOrder()) {
-                // The write shows that the worker has no other suspect, and commits the end of each record's
-                // predecessor.
+            if (taken.suspect() || open.window().settings().keyOrder() || limit.lockId() != 0) {
+                // The write shows that the worker has no other suspect, commits the end of each record's
+                // predecessor, and stores the lock ID.
                 open.writes().await(stored);
             } else {
                 open.writes().awaitLease(stored);
@@ -261,11 +276,30 @@ final class SharePartition {
     /** Gives the codes of {@link ShareSession#acknowledge}, after the next write. */
     void acknowledge(
             Attachment worker, List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {
+        if ((open == null || open.window().hasUnread())
+                && acknowledgements.stream().anyMatch(Acknowledgement::hasLockId)) {
+            early.add(code -> {
+                if (code == ErrorCode.NONE) {
+                    acknowledge(worker, acknowledgements, atomic, then);
+                    flush();
+                } else {
+                    then.accept(List.of(code));
+                }
+            });
+            return;
+        }
         if (open == null) {
             then.accept(List.of(ErrorCode.LOCK_LOST));
             return;
         }
         Window window = open.window();
+        if (window.reasonBytes() > 0
+                && !led.node().hasMemoryForReasons()
+                && acknowledgements.stream()
+                        .anyMatch(one -> !one.decision().reason().isEmpty())) {
+            then.accept(List.of(ErrorCode.THROTTLED));
+            return;
+        }
         long nowMs = led.nowMs();
         window.advance(nowMs);
         List<ErrorCode> codes = atomic
@@ -273,6 +307,18 @@ final class SharePartition {
                 : window.applyEach(worker.holder, acknowledgements, nowMs);
         open.writes().awaitFinal(committed -> then.accept(committed ? codes : List.of(ErrorCode.UNKNOWN_OUTCOME)));
         pumpSoon();
+    }
+
+    private void endEarlyWaits(ErrorCode code) {
+        List<Consumer<ErrorCode>> waits = List.copyOf(early);
+        early.clear();
+        waits.forEach(each -> each.accept(code));
+    }
+
+    void handOver(Attachment worker, List<Taken.Delivery> records) {
+        if (open != null) {
+            open.window().handOver(worker.holder, records);
+        }
     }
 
     void settle(Attachment worker, List<Taken.Delivery> records, QueueOutcome outcome) {
@@ -376,11 +422,15 @@ final class SharePartition {
             close("");
         } else if (open != null) {
             Window window = open.window();
+            if (!early.isEmpty() && !window.hasUnread()) {
+                endEarlyWaits(ErrorCode.NONE);
+            }
+            exchangeParked(open);
             open.scan().proceed();
             window.resumeFailedSuspects(attached.stream().map(worker -> worker.holder), led.nowMs());
             window.advance(led.nowMs());
             open.deadLetters().proceed();
-            charge(grownBytes(window));
+            charge(grownBytes(window), window.parked().bytes());
             tickAt(Math.max(led.nowMs() + TICK_MIN_MS, window.nextDueMs()));
             if (woken == null && !waiting.isEmpty() && hasRecords()) {
                 waiting.stream().filter(this::hasRecordsFor).findFirst().ifPresent(next -> {
@@ -392,6 +442,18 @@ final class SharePartition {
         }
     }
 
+    private void exchangeParked(Open state) {
+        Window window = state.window();
+        int capacity = led.node().capacity(window);
+        if (led.mayPark()) {
+            window.park(capacity, led.nowMs());
+        }
+        window.unpark(capacity, led.nowMs());
+        if (window.parked().needsWrite()) {
+            state.writes().flush();
+        }
+    }
+
     /** Whether nothing would be lost or left undone without this window. */
     private boolean isSettled(Open state) {
         return !state.window().hasDead()
@@ -400,14 +462,16 @@ final class SharePartition {
     }
 
     private static long grownBytes(Window window) {
-        return (long) QueueNode.SLOT_BYTES * Math.max(0, window.size() - QueueNode.SLOTS_MIN);
+        return (long) QueueNode.SLOT_BYTES * Math.max(0, window.size() - QueueNode.SLOTS_MIN) + window.reasonBytes();
     }
 
-    private void charge(long bytes) {
-        if (bytes == chargedBytes) {
+    private void charge(long slotBytes, long pageBytes) {
+        long bytes = slotBytes + pageBytes;
+        if (bytes == chargedBytes && slotBytes == chargedSlotBytes) {
             return;
         }
-        led.node().grownBytes().addAndGet(bytes - chargedBytes);
+        led.node().grownBytes().addAndGet(slotBytes - chargedSlotBytes);
+        chargedSlotBytes = slotBytes;
         InFlightBudget pool = led.node().memory().connections();
         if (bytes > chargedBytes) {
             pool.take(bytes - chargedBytes);
@@ -430,8 +494,11 @@ final class SharePartition {
         long silenceMs = nowMs - (open == null ? openedMs : open.writes().confirmedMs());
         if (silenceMs > SILENCE_MAX_MS) {
             close("the queue's state could not be stored for " + silenceMs + " ms ("
-                    + (open == null ? loadFailure.get() : open.writes().failure()) + ")");
+                    + (open == null ? load.lastFailure() : open.writes().failure()) + ")");
             return;
+        }
+        if (load.isUnknownQueue()) {
+            endEarlyWaits(ErrorCode.UNKNOWN_GROUP);
         }
         if (open != null
                 && (silenceMs >= CHECK_MS
@@ -467,7 +534,8 @@ final class SharePartition {
             state.writes().close();
             state.deadLetters().close();
         }
-        charge(0);
+        charge(0, 0);
+        endEarlyWaits(why.code());
         onClosed.run();
         attached.forEach(worker -> worker.end(why));
         attached.clear();

@@ -113,10 +113,15 @@ public final class ShareSession {
             List<Acknowledgement> acknowledgements,
             boolean atomic,
             Consumer<List<ErrorCode>> then) {
-        Refusal denied = request.refusal(id);
-        Attachment attachment = attachments.get(id);
+        boolean storedLocks = acknowledgements.stream().anyMatch(Acknowledgement::hasLockId);
+        Refusal denied = storedLocks ? queues.refusal(request, group, id) : request.refusal(id);
+        if (storedLocks && denied == null && !wanted.contains(id)) {
+            denied = new Refusal(ErrorCode.NOT_LEADER, "the session does not read " + id);
+        }
+        Attachment attachment = storedLocks && denied == null ? attach(id) : attachments.get(id);
         if (denied != null || attachment == null) {
-            loop.execute(() -> then.accept(List.of(denied == null ? ErrorCode.LOCK_LOST : denied.code())));
+            ErrorCode code = denied == null ? ErrorCode.LOCK_LOST : denied.code();
+            loop.execute(() -> then.accept(List.of(code)));
             return;
         }
         attachment.acknowledge(acknowledgements, atomic, then);
@@ -141,6 +146,9 @@ public final class ShareSession {
             case INVALID_REQUEST ->
                 "the queue has not delivered this offset, or does not renew locks; check the offset and "
                         + QueueSettings.RENEW;
+            case UNKNOWN_GROUP -> "there is no such queue, or it has not read this partition; check the names";
+            case THROTTLED ->
+                "the leader has no memory for this, because connection.state.bytes.max is used up; retry later";
             case NOT_ALLOWED -> "an acknowledgement needs Read on the group and on the topic";
             case UNKNOWN_OUTCOME -> "the decision could not be stored in time; the record may be delivered again";
             default -> code.text();
@@ -157,16 +165,10 @@ public final class ShareSession {
      *
      * @param waitMs how long to wait for a record, or for {@code bytesMin}; {@link Long#MAX_VALUE} until {@link #stopWaiting}
      */
-    public void fetch(
-            Request request,
-            int recordsMax,
-            int bytesMin,
-            int bytesMax,
-            boolean wholeBatches,
-            long waitMs,
-            Consumer<Fetched> then) {
-        int bytes = Math.min(Math.min(BYTES_MAX, bytesMax), queues.fetchBytesMax(request.caller()));
-        Limit limit = new Limit(Math.min(RECORDS_MAX, recordsMax), Math.max(1, bytes), wholeBatches);
+    public void fetch(Request request, Limit asked, int bytesMin, long waitMs, Consumer<Fetched> then) {
+        int bytes = Math.min(Math.min(BYTES_MAX, asked.bytes()), queues.fetchBytesMax(request.caller()));
+        Limit limit = new Limit(
+                Math.min(RECORDS_MAX, asked.records()), Math.max(1, bytes), asked.wholeBatches(), asked.lockId());
         fetch = new ShareFetch(this, request, limit, queues.memory().responses(), then);
         fetch.start(Math.min(bytesMin, bytes), waitMs);
     }
@@ -237,6 +239,7 @@ public final class ShareSession {
                         .toList(),
                 fetched.refused(),
                 fetched.contended(),
+                fetched.hasSuspect(),
                 fetched.memory());
     }
 
@@ -246,6 +249,13 @@ public final class ShareSession {
         if (attachment != null && !records.isEmpty()) {
             attachment.settle(records, outcome);
         }
+    }
+
+    /** After a fetch with a lock ID, and after {@link #extract}: the records that are sent no longer belong to this session. */
+    public void handOver(Fetched fetched) {
+        fetched.parts()
+                .forEach(part -> Optional.ofNullable(attachments.get(part.id()))
+                        .ifPresent(attachment -> attachment.handOver(part.records())));
     }
 
     /** Ends all locks without counting their deliveries, because the worker is not at fault. */

@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.SharePage;
 import io.lograft.proto.internal.v1.ShareState;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,8 @@ final class StateWrites {
         void onStored(boolean committed);
     }
 
-    /** The window as it is now. */
-    record Content(long startOffset, ByteString window, List<Long> suspectHolders) {}
+    /** The window as it is now, with the pages that no committed write has. */
+    record Content(long startOffset, ByteString window, List<Long> suspectHolders, List<SharePage> pages) {}
 
     private final QueueLeadership led;
     private final Supplier<Content> content;
@@ -150,6 +151,7 @@ final class StateWrites {
         // A coordinator that has been replaced could answer a mere check, but cannot commit a write.
         nextLeaseEndMs = 0;
         if (!waiting.isEmpty()
+                || !now.pages().isEmpty()
                 || now.startOffset() != startOffset
                 || !now.suspectHolders().equals(claim.getSuspectHoldersList())
                 || !now.window().equals(claim.getWindow())) {
@@ -170,7 +172,11 @@ final class StateWrites {
         inFlight = waiting;
         waiting = new ArrayList<>();
         wanted = false;
-        led.send(ShareState.newBuilder().setOffset(startOffset).setClaim(claim), this::onResponse);
+        led.send(
+                ShareState.newBuilder()
+                        .setOffset(startOffset)
+                        .setClaim(claim.toBuilder().addAllPages(now.pages())),
+                this::onResponse);
     }
 
     private void onResponse(ShareStates.Reply response) {

@@ -4,20 +4,24 @@ import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
+import io.lograft.features.queues.window.ParkedRecords;
 import io.lograft.features.queues.window.ReadEpochs;
 import io.lograft.features.queues.window.StoredWindows;
 import io.lograft.features.queues.window.Window;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareEpoch;
+import io.lograft.proto.group.v1.SharePage;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.internal.v1.ShareStart;
 import io.lograft.proto.internal.v1.ShareState;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
-/** Claims a queue's stored state, and fits it to the leader's log. Repeats whatever fails until the window closes. Owned by the partition's loop. */
+/** Claims a queue's stored state, loads its pages, and fits it to the leader's log. Repeats whatever fails until the window closes. Owned by the partition's loop. */
 final class WindowLoad {
     private static final long RETRY_MS = 20;
     private static final long REFUSED_RETRY_MS = 100;
@@ -29,16 +33,26 @@ final class WindowLoad {
     private final QueueLeadership led;
     private final BiConsumer<Window, ShareClaim> onLoaded;
     private final Runnable onFenced;
+    private final LongPredicate mayHold;
+    private final ParkedRecords parked = new ParkedRecords();
     private String lastFailure = "no response";
+    private boolean unknownQueue;
 
-    WindowLoad(QueueLeadership led, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
+    /** {@code mayHold} charges the bytes of the pages so far. The load ends if it returns false. */
+    WindowLoad(QueueLeadership led, LongPredicate mayHold, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
         this.led = led;
+        this.mayHold = mayHold;
         this.onLoaded = onLoaded;
         this.onFenced = onFenced;
     }
 
     String lastFailure() {
         return lastFailure;
+    }
+
+    /** Whether the last claim found neither a state nor a member. */
+    boolean isUnknownQueue() {
+        return unknownQueue;
     }
 
     void start() {
@@ -48,6 +62,7 @@ final class WindowLoad {
 
     private void claim(String reset, ShareState.Builder initial) {
         led.send(initial.setClaim(ShareClaim.newBuilder().setLeaderEpoch(led.leaderEpoch)), response -> {
+            unknownQueue = response.code() == ErrorCode.UNKNOWN_GROUP;
             if (response.code() == ErrorCode.FENCED_LEADER_EPOCH) {
                 onFenced.run();
             } else if (response.failed()) {
@@ -55,9 +70,37 @@ final class WindowLoad {
                 led.schedule(REFUSED_RETRY_MS, () -> claim(reset, initial));
             } else if (response.stored() != null) {
                 led.node().starts().endTurn(led);
-                fit(response.stored());
+                ShareState.Builder claimed = response.stored().toBuilder();
+                claimed.getClaimBuilder().clearPages();
+                onPages(claimed.build(), response.stored().getClaim().getPagesList());
             } else {
                 search(reset);
+            }
+        });
+    }
+
+    private void onPages(ShareState claimed, List<SharePage> pages) {
+        pages.forEach(parked::load);
+        if (pages.isEmpty()) {
+            fit(claimed);
+        } else if (mayHold.test(parked.bytes())) {
+            askForPages(claimed, pages.get(pages.size() - 1).getId() + 1);
+        }
+    }
+
+    private void askForPages(ShareState claimed, long fromId) {
+        ShareClaim.Builder token =
+                ShareClaim.newBuilder().setToken(claimed.getClaim().getToken());
+        led.send(ShareState.newBuilder().setClaim(token).setPagesFrom(fromId), response -> {
+            if (response.code() == ErrorCode.FENCED_LEADER_EPOCH) {
+                onFenced.run();
+            } else if (response.failed()) {
+                lastFailure = response.error().getMessage();
+                led.schedule(REFUSED_RETRY_MS, () -> askForPages(claimed, fromId));
+            } else {
+                onPages(
+                        claimed,
+                        Objects.requireNonNull(response.stored()).getClaim().getPagesList());
             }
         });
     }
@@ -98,6 +141,7 @@ final class WindowLoad {
                 new Window(
                         claimed.getOffset(),
                         stored,
+                        parked,
                         validEnd,
                         QueueSettings.of(led.node().image(), led.group)),
                 claimed.getClaim());

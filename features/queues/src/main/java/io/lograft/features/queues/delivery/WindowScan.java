@@ -28,6 +28,8 @@ final class WindowScan implements PartitionReader.Receiver {
     /** Longer keys that share this prefix and their length are taken for one key. */
     private static final int KEY_BYTES_MAX = 256;
 
+    private static final long FNV_PRIME = 0x100000001B3L;
+
     private final QueueLeadership led;
     private final Window window;
     private final Runnable onScanned;
@@ -192,13 +194,18 @@ final class WindowScan implements PartitionReader.Receiver {
         window.endBatch(batch.leaderEpoch());
     }
 
-    private boolean add(long offset, int keyHash, long notBeforeMs, int capacity) {
+    private boolean add(long offset, long keyHash, long notBeforeMs, int capacity) {
         full = !window.add(offset, keyHash, notBeforeMs, capacity);
         return !full;
     }
 
-    private int keyHash() {
-        int hash = 31 * key.bytes().hashCode() + key.length();
+    /** FNV-1a with 64 bits, so that a record hardly ever waits for one of a million parked keys by chance. Pages store it, so it must not change. */
+    private long keyHash() {
+        ByteBuffer bytes = key.bytes();
+        long hash = (0xCBF29CE484222325L ^ key.length()) * FNV_PRIME;
+        for (int at = bytes.position(); at < bytes.limit(); at++) {
+            hash = (hash ^ (bytes.get(at) & 0xFF)) * FNV_PRIME;
+        }
         return hash == 0 ? 1 : hash;
     }
 

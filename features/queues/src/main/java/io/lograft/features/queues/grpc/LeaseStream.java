@@ -15,6 +15,8 @@ import io.lograft.features.queues.delivery.Fetched;
 import io.lograft.features.queues.delivery.Queues;
 import io.lograft.features.queues.delivery.ShareSession;
 import io.lograft.features.queues.window.Acknowledgement;
+import io.lograft.features.queues.window.Limit;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.v1.LeaseDecisions;
 import io.lograft.proto.v1.LeaseFetch;
 import io.lograft.proto.v1.LeasePartitions;
@@ -23,11 +25,14 @@ import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResponse;
 import io.lograft.proto.v1.LeaseResult;
 import io.lograft.proto.v1.QueueOutcome;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -141,14 +146,13 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
         if (fetch != null && link.isReady()) {
             nextFetch = null;
             Request admitted = open.admit(caller, true);
+            long lockId = queues.takesDetails() ? fetch.getLockId() : 0;
             open.fetch(
                     admitted,
-                    fetch.getRecordsMax(),
+                    new Limit(fetch.getRecordsMax(), MESSAGE_BYTES, false, lockId),
                     1,
-                    MESSAGE_BYTES,
-                    false,
                     fetch.getWait() ? Long.MAX_VALUE : 0,
-                    fetched -> onFetched(open, admitted, fetched));
+                    fetched -> onFetched(open, admitted, fetched, lockId));
         }
     }
 
@@ -173,30 +177,52 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
 
     private void acknowledge(ShareSession open, Request admitted, LeaseDecisions sent) {
         require(sent.getRangesCount() > 0, "decisions must have a range");
-        List<Acknowledgement> decisions =
-                sent.getRangesList().stream().map(LeaseStream::acknowledgement).toList();
-        int count = decisions.stream().mapToInt(Acknowledgement::length).sum();
+        TopicIdPartition partition = partition(sent.getPartition());
+        List<Acknowledgement> decisions = new ArrayList<>(sent.getRangesCount());
+        // By the index of its first record: why a range is refused, or null for the one after it.
+        NavigableMap<Integer, @Nullable String> problems = new TreeMap<>();
+        int records = 0;
+        for (LeaseRange range : sent.getRangesList()) {
+            Acknowledgement one = acknowledgement(range);
+            String problem = queues.problem(partition.topicId(), one.decision());
+            if (problem != null) {
+                problems.put(records, problem);
+                problems.put(records + one.length(), null);
+            }
+            decisions.add(problem == null ? one : one.refused());
+            records += one.length();
+        }
+        int count = records;
         long id = sent.getId();
         unanswered += count;
-        open.acknowledge(admitted, partition(sent.getPartition()), decisions, false, codes -> {
+        open.acknowledge(admitted, partition, decisions, false, codes -> {
             LeaseResult.Builder result = outgoing.addResultsBuilder().setId(id);
-            for (int first = 0, end; first < codes.size(); first = end) {
-                ErrorCode code = codes.get(first);
-                end = first + 1;
-                while (end < codes.size() && codes.get(end) == code) {
-                    end++;
-                }
-                if (code != ErrorCode.NONE) {
-                    result.addFailuresBuilder()
-                            .setIndex(first)
-                            .setLength(codes.size() == 1 ? count : end - first)
-                            .setError(Messages.error(code, ShareSession.explain(code)));
-                }
-            }
+            addFailures(result, codes, count, problems);
             unanswered -= count;
             unsent += result.getFailuresCount() + 1;
             sendSoon();
         });
+    }
+
+    private static void addFailures(
+            LeaseResult.Builder result,
+            List<ErrorCode> codes,
+            int count,
+            NavigableMap<Integer, @Nullable String> problems) {
+        for (int first = 0, end; first < codes.size(); first = end) {
+            ErrorCode code = codes.get(first);
+            end = first + 1;
+            while (end < codes.size() && codes.get(end) == code && !problems.containsKey(end)) {
+                end++;
+            }
+            if (code != ErrorCode.NONE) {
+                String problem = code == ErrorCode.INVALID_REQUEST ? problems.get(first) : null;
+                result.addFailuresBuilder()
+                        .setIndex(first)
+                        .setLength(codes.size() == 1 ? count : end - first)
+                        .setError(Messages.error(code, problem == null ? ShareSession.explain(code) : problem));
+            }
+        }
     }
 
     private static Acknowledgement acknowledgement(LeaseRange range) {
@@ -209,11 +235,15 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
             throw invalid("a range has " + range.getLength() + " records from offset " + range.getOffset()
                     + "; it needs 1 or more, with offsets below 2^63");
         }
-        return new Acknowledgement(range.getOffset(), lastOffset, range.getDeliveryCount(), outcome);
+        return new Acknowledgement(range.getOffset(), lastOffset, range.getDeliveryCount(), QueueDecision.of(range));
     }
 
-    private void onFetched(ShareSession open, Request request, Fetched fetched) {
+    private void onFetched(ShareSession open, Request request, Fetched fetched, long lockId) {
         LeaseResponse records = open.extract(fetched, MESSAGE_BYTES);
+        if (lockId != 0) {
+            open.handOver(fetched);
+            outgoing.setLockId(lockId).setHasSuspect(fetched.hasSuspect());
+        }
         request.transferred(records.getSerializedSize());
         outgoing.mergeFrom(records).setFetched(true).setContended(fetched.contended());
         // An error that a retry cannot fix matters most.
@@ -233,7 +263,7 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
 
     private void send() {
         sendDue = false;
-        LeaseResponse response = outgoing.build();
+        LeaseResponse response = outgoing.setTakesDetails(queues.takesDetails()).build();
         outgoing = LeaseResponse.newBuilder();
         if (!over && (response.getFetched() || response.getResultsCount() > 0)) {
             unsent++;

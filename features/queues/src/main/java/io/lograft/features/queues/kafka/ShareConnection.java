@@ -9,6 +9,7 @@ import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.features.queues.delivery.Fetched;
 import io.lograft.features.queues.delivery.Queues;
 import io.lograft.features.queues.delivery.ShareSession;
+import io.lograft.features.queues.window.Limit;
 import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.ConnectionState;
@@ -132,10 +133,8 @@ public final class ShareConnection implements ConnectionState {
                     : last.waitMs(message.maxWaitMs(), clock.monotonicMs());
             open.fetch(
                     admitted,
-                    message.maxRecords(),
+                    new Limit(message.maxRecords(), message.maxBytes(), message.shareAcquireMode() == 0),
                     message.minBytes(),
-                    message.maxBytes(),
-                    message.shareAcquireMode() == 0,
                     waitMs,
                     whole -> {
                         Fetched result = open.reduce(whole);

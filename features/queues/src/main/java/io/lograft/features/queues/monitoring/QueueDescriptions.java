@@ -33,6 +33,7 @@ public record QueueDescriptions(Supplier<ClusterImage> image, Net net) implement
                             .map(offset -> StoredWindows.describe(
                                             offset.offset(),
                                             StoredWindows.parse(claim(group, offset)),
+                                            claim(group, offset).getPagesList(),
                                             starts.getOrDefault(offset.id(), 0L),
                                             ends.getOrDefault(offset.id(), -1L),
                                             !group.members().isEmpty(),

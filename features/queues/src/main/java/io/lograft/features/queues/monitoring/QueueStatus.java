@@ -39,12 +39,18 @@ public record QueueStatus(
                 continue;
             }
             long start = partition.start().offset();
-            ShareWindow window = StoredWindows.parse(
-                    group.claims().getOrDefault(partition.start().id(), ShareClaim.getDefaultInstance()));
+            ShareClaim claim = group.claims().getOrDefault(partition.start().id(), ShareClaim.getDefaultInstance());
+            ShareWindow window = StoredWindows.parse(claim);
             partitions.add(StoredWindows.describe(
-                            start, window, partition.logStartOffset(), partition.endOffset(), hasWorkers, wallMs)
+                            start,
+                            window,
+                            claim.getPagesList(),
+                            partition.logStartOffset(),
+                            partition.endOffset(),
+                            hasWorkers,
+                            wallMs)
                     .build());
-            StoredWindows.Oldest oldest = StoredWindows.oldest(start, window, hasWorkers, wallMs);
+            StoredWindows.Oldest oldest = StoredWindows.oldest(start, window, claim.getPagesList(), hasWorkers, wallMs);
             long ageMs = partition.ageMs().applyAsLong(Math.max(partition.logStartOffset(), oldest.offset()));
             // A delay or a backoff does not count as waiting.
             oldestMs = Math.max(oldestMs, Math.min(wallMs - oldest.dueMs(), ageMs));

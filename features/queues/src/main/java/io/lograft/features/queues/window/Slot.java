@@ -14,13 +14,21 @@ final class Slot {
     }
 
     /** Where a batch lies among those that were scanned. The difference of two positions is what a read between them takes. */
-    record Place(long baseOffset, long position, int bytes) {
-        static final Place UNKNOWN = new Place(-1, 0, 0);
+    record Place(long position, int bytes) {
+        static final Place UNKNOWN = new Place(0, 0);
+
+        /** Whether a read from the {@code first} batch through this one takes more than so many bytes. Positions of an earlier window can be in any order. */
+        boolean isBeyond(Place first, Place previous, long bytesMax) {
+            return position < previous.position || end() - first.position > bytesMax;
+        }
 
         long end() {
             return position + bytes;
         }
     }
+
+    /** The deadline of an acquired record until it is sent, when a renewal starts its lock. */
+    static final long UNSENT = Long.MAX_VALUE;
 
     final long offset;
     State state = State.AVAILABLE;
@@ -40,7 +48,16 @@ final class Slot {
     Place place = Place.UNKNOWN;
 
     /** A hash of its key; 0 for none. */
-    int key;
+    long key;
+
+    /** With key order: an earlier record of its key is among the {@link ParkedRecords}. */
+    boolean behindParked;
+
+    /** If not 0, its lock is stored, and it has no holder once it is sent. */
+    long lockId;
+
+    /** Why it is dead, in its worker's words. */
+    String reason = "";
 
     /** With key order, the record of its key before it. */
     @Nullable
@@ -70,7 +87,19 @@ final class Slot {
         return previous;
     }
 
+    /** Whether an earlier unfinished record has this one's key and an offset below {@code bound}, or this one has. */
+    boolean reachesBelow(long bound) {
+        Slot slot = this;
+        while (slot != null && slot.offset >= bound) {
+            slot = slot.predecessor();
+        }
+        return slot != null;
+    }
+
     boolean isDeliverable() {
+        if (behindParked) {
+            return false;
+        }
         return state == State.AVAILABLE && predecessor() == null;
     }
 }

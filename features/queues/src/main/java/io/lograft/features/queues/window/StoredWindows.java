@@ -2,12 +2,15 @@ package io.lograft.features.queues.window;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.SharePage;
 import io.lograft.proto.group.v1.ShareRun;
 import io.lograft.proto.group.v1.ShareRunState;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueuePartition;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +24,23 @@ public final class StoredWindows {
     /** Below feature level 10, this end of a delay marks a suspect. Older nodes see a record that is due. A suspect in its backoff has no mark. */
     private static final long SUSPECT_MARK_MS = 1;
 
+    /** Every write repeats the reasons of the dead records, so only the oldest ones are stored. */
+    private static final int REASON_CHARACTERS_MAX = 16 << 10;
+
     private StoredWindows() {}
 
     /** The oldest record that waits for a worker, or the window's end. {@code dueMs} is the end of its delay or backoff, or 0. */
     public record Oldest(long offset, long dueMs) {}
 
-    private record Run(long offset, long gap, int deliveries, ShareRunState state, long notBeforeMs, boolean suspect) {}
+    private record Run(
+            long offset,
+            long gap,
+            int deliveries,
+            ShareRunState state,
+            long notBeforeMs,
+            boolean suspect,
+            long lockId,
+            String reason) {}
 
     public static ShareWindow parse(ShareClaim claim) {
         try {
@@ -43,14 +57,16 @@ public final class StoredWindows {
             offset += run.getGap();
             for (long end = Math.min(endOffset, offset + run.getLength()); offset < end; offset++) {
                 Slot slot = new Slot(offset);
-                slot.deliveries = (short) run.getDeliveries();
+                slot.deliveries = (short) (run.getDeliveries() + (run.getLockId() == 0 ? 0 : 1));
                 slot.suspect = run.getSuspect() || run.getNotBeforeMs() == SUSPECT_MARK_MS;
                 slot.dueMs = run.getNotBeforeMs();
                 slot.state = switch (run.getState()) {
                     case SHARE_RUN_STATE_REJECTED -> Slot.State.REJECTED;
                     case SHARE_RUN_STATE_EXHAUSTED -> Slot.State.EXHAUSTED;
-                    default -> Slot.State.AVAILABLE;
+                    default -> run.getLockId() == 0 ? Slot.State.AVAILABLE : Slot.State.ACQUIRED;
                 };
+                slot.lockId = run.getLockId();
+                slot.reason = run.getReason();
                 slots.add(slot);
             }
         }
@@ -59,14 +75,23 @@ public final class StoredWindows {
 
     /** A delivery in progress is not counted: if its leader fails, it may never have reached the worker. */
     static void addRuns(
-            ShareWindow.Builder stored, long startOffset, List<Collection<Slot>> parts, boolean withSuspects) {
+            ShareWindow.Builder stored,
+            long startOffset,
+            List<Collection<Slot>> parts,
+            boolean withSuspects,
+            long nowMs) {
         Run run = null;
+        int reasonCharacters = 0;
         long next = startOffset;
         for (Collection<Slot> part : parts) {
             for (Slot slot : part) {
                 boolean acquired = slot.state == Slot.State.ACQUIRED;
                 int deliveries = slot.deliveries - (acquired ? 1 : 0);
                 long notBeforeMs = acquired || slot.isDead() ? 0 : slot.dueMs;
+                if (slot.lockId != 0) {
+                    notBeforeMs = slot.dueMs == Slot.UNSENT ? nowMs + slot.lockMs : slot.dueMs;
+                }
+                String reason = reasonCharacters < REASON_CHARACTERS_MAX ? slot.reason : "";
                 ShareRunState state = stateOf(slot);
                 boolean suspect = withSuspects && slot.suspect;
                 if (slot.suspect && !withSuspects && !slot.isDead()) {
@@ -77,9 +102,20 @@ public final class StoredWindows {
                         || run.deliveries() != deliveries
                         || run.state() != state
                         || run.suspect() != suspect
-                        || run.notBeforeMs() != notBeforeMs) {
+                        || run.notBeforeMs() != notBeforeMs
+                        || run.lockId() != slot.lockId
+                        || !run.reason().equals(reason)) {
                     end(stored, run, next);
-                    run = new Run(slot.offset, slot.offset - next, deliveries, state, notBeforeMs, suspect);
+                    run = new Run(
+                            slot.offset,
+                            slot.offset - next,
+                            deliveries,
+                            state,
+                            notBeforeMs,
+                            suspect,
+                            slot.lockId,
+                            reason);
+                    reasonCharacters += reason.length();
                 }
                 next = slot.offset + 1;
             }
@@ -95,6 +131,8 @@ public final class StoredWindows {
                     .setDeliveries(run.deliveries())
                     .setState(run.state())
                     .setSuspect(run.suspect())
+                    .setLockId(run.lockId())
+                    .setReason(run.reason())
                     .setNotBeforeMs(run.notBeforeMs());
         }
     }
@@ -132,6 +170,7 @@ public final class StoredWindows {
     public static QueuePartition.Builder describe(
             long startOffset,
             ShareWindow stored,
+            List<SharePage> pages,
             long logStartOffset,
             long logEndOffset,
             boolean hasWorkers,
@@ -143,7 +182,7 @@ public final class StoredWindows {
                 .setHotKeyRecords(stored.getHotKeyRecords())
                 .setHotKeyOffset(stored.getHotKeyOffset())
                 .setProblem(stored.getProblem());
-        addFailures(measurements, startOffset, stored, nowMs);
+        addFailures(measurements, startOffset, stored, pages, nowMs);
         long unread = Math.max(0, logEndOffset - Math.max(logStartOffset, startOffset + stored.getLength()));
         long waiting = unread;
         // Without a worker, no leader notices what retention deletes.
@@ -164,6 +203,13 @@ public final class StoredWindows {
                 measurements.setDeadPending(measurements.getDeadPending() + run.getLength());
             }
         }
+        for (SharePage page : pages) {
+            int retained = StoredPages.countAfter(page, logStartOffset, Long.MIN_VALUE);
+            int delayed = StoredPages.countAfter(page, logStartOffset, nowMs);
+            measurements.setDelayed(measurements.getDelayed() + delayed);
+            waiting += retained - delayed;
+            deleted += page.getCount() - retained;
+        }
         return measurements
                 .setDiscarded(stored.getDiscarded() + deleted)
                 .setWaiting(logEndOffset < 0 ? -1 : waiting)
@@ -172,7 +218,11 @@ public final class StoredWindows {
 
     /** Counts the records that keep failing, and describes them unless the partition has another problem. */
     private static void addFailures(
-            QueuePartition.Builder measurements, long startOffset, ShareWindow stored, long nowMs) {
+            QueuePartition.Builder measurements,
+            long startOffset,
+            ShareWindow stored,
+            List<SharePage> pages,
+            long nowMs) {
         long offset = startOffset;
         int records = 0;
         String oldest = "";
@@ -180,12 +230,19 @@ public final class StoredWindows {
             offset += run.getGap();
             boolean alive = run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED
                     || run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED;
-            boolean waitsLong = run.getDeliveries() > 0 && run.getNotBeforeMs() > nowMs + BACKOFF_MS_MIN;
-            if (alive && (run.getDeliveries() >= FAILURES_MIN || waitsLong)) {
-                oldest = records > 0 ? oldest : "offset " + offset + " has failed attempt " + run.getDeliveries();
+            if (alive && isFailing(run.getDeliveries(), run.getLockId() == 0 ? run.getNotBeforeMs() : 0, nowMs)) {
+                oldest = records > 0 ? oldest : failure(offset, run.getDeliveries());
                 records += run.getLength();
             }
             offset += run.getLength();
+        }
+        for (SharePage page : pages) {
+            if (records == 0 && page.getFailing() > 0) {
+                Slot worst =
+                        Collections.max(StoredPages.decode(page), Comparator.comparingInt(slot -> slot.deliveries));
+                oldest = failure(worst.offset, worst.deliveries);
+            }
+            records += page.getFailing();
         }
         measurements.setFailing(records);
         if (records > 0 && stored.getProblem().isEmpty()) {
@@ -193,7 +250,28 @@ public final class StoredWindows {
         }
     }
 
-    public static Oldest oldest(long startOffset, ShareWindow stored, boolean hasWorkers, long nowMs) {
+    static boolean isFailing(int failures, long dueMs, long nowMs) {
+        return failures >= FAILURES_MIN || (failures > 0 && dueMs > nowMs + BACKOFF_MS_MIN);
+    }
+
+    private static String failure(long offset, int attempt) {
+        return "offset " + offset + " has failed attempt " + attempt;
+    }
+
+    public static Oldest oldest(
+            long startOffset, ShareWindow stored, List<SharePage> pages, boolean hasWorkers, long nowMs) {
+        Oldest inWindow = oldest(startOffset, stored, hasWorkers, nowMs);
+        return pages.stream()
+                .filter(page -> page.getFirstDueMs() <= nowMs)
+                .limit(1)
+                .flatMap(page -> StoredPages.decode(page).stream())
+                .filter(slot -> slot.dueMs <= nowMs && slot.offset < inWindow.offset())
+                .findFirst()
+                .map(slot -> new Oldest(slot.offset, slot.dueMs))
+                .orElse(inWindow);
+    }
+
+    private static Oldest oldest(long startOffset, ShareWindow stored, boolean hasWorkers, long nowMs) {
         long offset = startOffset;
         for (ShareRun run : stored.getRunsList()) {
             offset += run.getGap();
@@ -207,7 +285,7 @@ public final class StoredWindows {
 
     private static boolean waits(ShareRun run, boolean hasWorkers, long nowMs) {
         return run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED
-                ? !hasWorkers
+                ? (run.getLockId() == 0 ? !hasWorkers : run.getNotBeforeMs() <= nowMs)
                 : run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED && run.getNotBeforeMs() <= nowMs;
     }
 }

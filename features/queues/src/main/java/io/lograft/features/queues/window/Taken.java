@@ -11,8 +11,12 @@ import java.util.List;
 public record Taken(List<Delivery> records, int bytes, boolean suspect) {
     public static final Taken NONE = new Taken(List.of(), 0, false);
 
-    /** One record, with the number of its delivery. {@code rejected} tells why a dead one is dead. */
-    public record Delivery(long offset, int count, boolean rejected) {}
+    /** One record, with the number of its delivery. {@code rejected} and the worker's {@code reason} tell why a dead one is dead. */
+    public record Delivery(long offset, int count, boolean rejected, String reason) {
+        public Delivery(long offset, int count, boolean rejected) {
+            this(offset, count, rejected, "");
+        }
+    }
 
     public boolean isEmpty() {
         return records.isEmpty();

@@ -3,6 +3,7 @@ package io.lograft.features.queues.window;
 import io.lograft.base.ErrorCode;
 import io.lograft.features.queues.window.Slot.State;
 import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.QueueDecision;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueueOutcome;
 import java.util.ArrayDeque;
@@ -10,15 +11,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished records of a queue in one partition. Every other record below {@link #endOffset} is finished, so one stuck record holds up no other.
+ * The unfinished records of a queue in one partition. Every other record below {@link #endOffset} is finished or {@linkplain ParkedRecords parked}, so one stuck record holds up no other.
  * Times are in ms since 1970. Not thread-safe.
  *
  * <p>A scanned record is {@code DELAYED} or {@code AVAILABLE}. {@code DELAYED} becomes {@code AVAILABLE} when it is due, and that {@code ACQUIRED} for a worker.
@@ -29,8 +33,8 @@ public final class Window {
     /** Further than any read goes. */
     private static final long GAP_BYTES = Integer.MAX_VALUE;
 
-    /** The deadline of an acquired record until it is sent, when a renewal starts its lock. */
-    private static final long UNSENT = Long.MAX_VALUE;
+    /** A record that is due within this time is not worth parking. */
+    private static final long SOON_MS = 100;
 
     /** Kafka's protocol has 16 bits for the number of a delivery, so the count stops here. It is far above any delivery limit. */
     private static final short FAILURES_MAX = Short.MAX_VALUE - 1;
@@ -49,12 +53,14 @@ public final class Window {
     /** Stored records that have not been scanned under this claim. They follow the slots. */
     private final ArrayDeque<Slot> unread;
 
-    private final Map<Integer, Slot> lastOfKey = new HashMap<>();
+    private final Map<Long, Slot> lastOfKey = new HashMap<>();
     private final Suspects suspects = new Suspects();
     private final List<Postponed> postponed = new ArrayList<>(0);
     private final ReadEpochs epochs;
+    private final ParkedRecords parked;
     private QueueSettings settings;
-    private Slot.Place place = Slot.Place.UNKNOWN;
+    private Slot.Place place;
+    private long placeBaseOffset = -1;
     private long placeEndOffset = -1;
     private long endOffset;
     private int endEpoch;
@@ -65,6 +71,16 @@ public final class Window {
     private long nextDueMs = Long.MAX_VALUE;
     private long changes;
     private long openedMs;
+    private long reasonBytes;
+
+    /** False only if no slot is delayed, or behind a parked record. */
+    private boolean mayHaveIdle;
+
+    /** The end offset when parked records last returned. The next ones wait for the records below it, so that they do not starve new ones. */
+    private long roundEndOffset;
+
+    /** When further parked records can return, unless they wait for the workers. */
+    private long parkedDueMs = Long.MAX_VALUE;
 
     /** The time of the last {@link #advance}. */
     private long advancedMs;
@@ -75,9 +91,17 @@ public final class Window {
     /** The result of the last {@link #indexOf}. Most lookups are for the next record. */
     private int foundIndex;
 
-    /** Takes over a stored window, without its records from {@code logEndOffset} on. */
+    /** For a stored window without pages. */
     public Window(long startOffset, ShareWindow stored, long logEndOffset, QueueSettings settings) {
+        this(startOffset, stored, new ParkedRecords(), logEndOffset, settings);
+    }
+
+    /** Takes over a stored window, without its records from {@code logEndOffset} on. */
+    public Window(
+            long startOffset, ShareWindow stored, ParkedRecords parked, long logEndOffset, QueueSettings settings) {
         this.settings = settings;
+        this.parked = parked;
+        this.place = new Slot.Place(parked.endPosition(), 0);
         this.endOffset = Math.min(logEndOffset, startOffset + stored.getLength());
         this.endEpoch = stored.hasEndEpoch() ? stored.getEndEpoch() : -1;
         this.epochs = new ReadEpochs(stored.getEpochsList(), endOffset);
@@ -86,6 +110,8 @@ public final class Window {
         this.unread = StoredWindows.slots(startOffset, stored, endOffset);
         this.unfinished = unread.size();
         this.dead = (int) unread.stream().filter(Slot::isDead).count();
+        this.reasonBytes = unread.stream().mapToLong(Window::reasonBytes).sum();
+        parked.truncate(endOffset);
     }
 
     /**
@@ -95,7 +121,7 @@ public final class Window {
     public void postponeFailedSuspects(long nowMs) {
         openedMs = nowMs;
         for (Slot slot : unread) {
-            if (slot.suspect && slot.deliveries > 0 && !slot.isDead()) {
+            if (slot.suspect && slot.deliveries > 0 && slot.isWaiting()) {
                 long untilMs = Math.max(slot.dueMs, nowMs + settings.backoffAfter(slot.deliveries) / 2);
                 postponed.add(new Postponed(slot, slot.dueMs, untilMs));
                 slot.dueMs = untilMs;
@@ -129,13 +155,31 @@ public final class Window {
         boolean reorders = changed.keyOrder() != settings.keyOrder();
         settings = changed;
         if (reorders) {
-            tidy();
-            lastOfKey.clear();
-            slots.forEach(this::order);
+            reorder();
+            parked.wakeAll();
         }
     }
 
-    /** The number of unfinished records. */
+    private void reorder() {
+        tidy();
+        lastOfKey.clear();
+        slots.forEach(this::order);
+    }
+
+    public ParkedRecords parked() {
+        return parked;
+    }
+
+    /** What the reasons of its dead records take in memory. */
+    public long reasonBytes() {
+        return reasonBytes;
+    }
+
+    private static long reasonBytes(Slot slot) {
+        return slot.reason.isEmpty() ? 0 : 48 + 2L * slot.reason.length();
+    }
+
+    /** The number of unfinished records that are not parked. */
     public int size() {
         return unfinished;
     }
@@ -154,9 +198,9 @@ public final class Window {
         return changes;
     }
 
-    /** When {@link #advance} has something to do, at the earliest. */
+    /** When {@link #advance} or {@link #unpark} has something to do, at the earliest. */
     public long nextDueMs() {
-        return nextDueMs;
+        return Math.min(nextDueMs, parkedDueMs);
     }
 
     // -- scanning
@@ -168,7 +212,7 @@ public final class Window {
 
     /** How many records a scan could add. */
     public int space(int capacity) {
-        return unread.size() + Math.max(0, capacity - unfinished);
+        return parked.isTruncating() ? 0 : unread.size() + Math.max(0, capacity - unfinished);
     }
 
     /** Whether a batch that does not fit will soon: more than half of the window is with workers or ready for them, and it needs at most half. */
@@ -184,15 +228,15 @@ public final class Window {
 
     /** The records that are added next are in this batch. An empty one of a filtered read may stand for any number of bytes. */
     public void beginBatch(long baseOffset, long nextOffset, int bytes, boolean sizeUnknown) {
-        if (baseOffset != place.baseOffset()) {
-            place = new Slot.Place(
-                    baseOffset, place.end() + (baseOffset != placeEndOffset || sizeUnknown ? GAP_BYTES : 0), bytes);
+        if (baseOffset != placeBaseOffset) {
+            placeBaseOffset = baseOffset;
+            place = new Slot.Place(place.end() + (baseOffset != placeEndOffset || sizeUnknown ? GAP_BYTES : 0), bytes);
             placeEndOffset = nextOffset;
         }
     }
 
     /** Takes the next record of the scan; false if there is no room for it. */
-    public boolean add(long offset, int key, long notBeforeMs, int capacity) {
+    public boolean add(long offset, long key, long notBeforeMs, int capacity) {
         skipTo(offset);
         Slot slot;
         if (offset < endOffset) {
@@ -211,7 +255,9 @@ public final class Window {
         }
         slot.key = key;
         slot.place = place;
-        if (!slot.isDead()) {
+        if (slot.state == State.ACQUIRED) {
+            setDue(slot, slot.dueMs);
+        } else if (!slot.isDead()) {
             offer(slot, slot.dueMs);
         }
         slots.add(slot);
@@ -239,15 +285,16 @@ public final class Window {
 
     /** After a batch, of which the scan may have taken only a part. */
     public void endBatch(int leaderEpoch) {
-        if (endOffset > place.baseOffset() && endOffset <= placeEndOffset) {
+        if (endOffset > placeBaseOffset && endOffset <= placeEndOffset) {
             endEpoch = leaderEpoch;
-            epochs.onBatch(leaderEpoch, place.baseOffset());
+            epochs.onBatch(leaderEpoch, placeBaseOffset);
         }
     }
 
     /** Retention has deleted the records below this offset. Those that workers hold can still be acknowledged, and those that have failed get a dead letter. */
     public void dropBelow(long logStartOffset) {
         int before = unfinished;
+        parked.onLogStart(logStartOffset);
         // A queue that has read nothing yet was only to begin at the earliest record.
         if (logStartOffset > endOffset && endEpoch >= 0) {
             discarded += logStartOffset - endOffset;
@@ -273,6 +320,78 @@ public final class Window {
 
     private void order(Slot slot) {
         slot.previous = settings.keyOrder() && slot.key != 0 ? lastOfKey.put(slot.key, slot) : null;
+        slot.behindParked = settings.keyOrder() && parked.hasBefore(slot.key, slot.offset);
+        mayHaveIdle |= slot.behindParked;
+    }
+
+    // -- parking
+
+    /** Parks the records that wait for a delay, their own or one of their key, once they take a quarter of a window that is nearly full. */
+    public void park(int capacity, long nowMs) {
+        if (!mayHaveIdle || unfinished < capacity - capacity / 4 || hasUnread() || !parked.mayChange()) {
+            return;
+        }
+        List<Slot> idle = idle(nowMs);
+        mayHaveIdle = !idle.isEmpty();
+        if (idle.size() >= Math.max(1, capacity / 4)) {
+            for (Slot slot : idle.subList(0, parked.add(idle, settings.keyOrder(), nowMs))) {
+                // The page has a copy.
+                slot.state = State.FINISHED;
+                unfinished--;
+            }
+            changes++;
+            reorder();
+        }
+    }
+
+    private List<Slot> idle(long nowMs) {
+        List<Slot> idle = new ArrayList<>();
+        Set<Long> keys = new HashSet<>();
+        for (Slot slot : slots) {
+            if (slot.isWaiting()
+                    && (slot.behindParked
+                            || (slot.state == State.DELAYED && slot.dueMs > nowMs + SOON_MS)
+                            || (slot.previous != null && keys.contains(slot.key)))) {
+                idle.add(slot);
+                if (settings.keyOrder()) {
+                    keys.add(slot.key);
+                }
+            }
+        }
+        return idle;
+    }
+
+    /** Takes back parked records that are due or deleted. They may overfill the window by a quarter, since its records may all wait for them. */
+    public void unpark(int capacity, long nowMs) {
+        parkedDueMs = parked.nextDueMs();
+        if (nowMs < parkedDueMs) {
+            return;
+        }
+        int space = Math.min(capacity / 2, capacity + capacity / 4 - unfinished);
+        if (space <= 0 || hasUnread() || (hasDeliverable() && slots.get(searchIndex).offset < roundEndOffset)) {
+            parkedDueMs = Long.MAX_VALUE;
+            return;
+        }
+        List<Slot> due = parked.take(space, nowMs, this::isFirstOfKey);
+        parkedDueMs = parked.nextDueMs();
+        if (!due.isEmpty()) {
+            roundEndOffset = endOffset;
+            unfinished += due.size();
+            changes++;
+            due.forEach(this::makeAvailable);
+            slots.addAll(due);
+            slots.sort(BY_OFFSET);
+            reorder();
+            dropBelow(parked.logStartOffset());
+        }
+    }
+
+    private boolean isFirstOfKey(Slot waiting) {
+        if (!settings.keyOrder()) {
+            return true;
+        }
+        Slot last = lastOfKey.get(waiting.key);
+        return !parked.hasBefore(waiting.key, waiting.offset) && (last == null || !last.reachesBelow(waiting.offset));
     }
 
     // -- workers
@@ -322,7 +441,7 @@ public final class Window {
             return Taken.NONE;
         }
         holder.onLocked(1, advancedMs);
-        return new Taken(List.of(lock(suspect, holder)), suspect.place.bytes(), true);
+        return new Taken(List.of(lock(suspect, holder, limit)), suspect.place.bytes(), true);
     }
 
     private Taken acquireOldest(Holder holder, Limit limit) {
@@ -338,27 +457,43 @@ public final class Window {
             if (taken.isEmpty()) {
                 first = slot.place;
             } else if ((taken.size() >= limit.records() && !(sameBatch && limit.wholeBatches()))
-                    || (!sameBatch && slot.place.end() - first.position() > limit.bytes())) {
+                    || (!sameBatch && slot.place.isBeyond(first, last, limit.bytes()))) {
                 break;
             }
             last = slot.place;
-            taken.add(lock(slot, holder));
+            taken.add(lock(slot, holder, limit));
         }
         holder.onLocked(taken.size(), advancedMs);
         return taken.isEmpty() ? Taken.NONE : new Taken(taken, (int) (last.end() - first.position()), false);
     }
 
-    private Taken.Delivery lock(Slot slot, Holder holder) {
+    private Taken.Delivery lock(Slot slot, Holder holder, Limit limit) {
+        slot.lockId = limit.lockId();
         slot.state = State.ACQUIRED;
         slot.holder = holder;
         slot.deliveries++;
-        slot.dueMs = UNSENT;
+        slot.dueMs = Slot.UNSENT;
         slot.lockMs = settings.lockMs();
         changes++;
         return new Taken.Delivery(slot.offset, slot.deliveries, false);
     }
 
+    /** Leaves the worker's sent records to their lock ID, so that it can take others, and any session can decide about them. */
+    public void handOver(Holder holder, List<Taken.Delivery> records) {
+        for (Taken.Delivery record : records) {
+            Slot slot = heldSlot(holder, record);
+            if (slot != null) {
+                dropHolder(slot);
+            }
+        }
+    }
+
     private void unlock(Slot slot) {
+        slot.lockId = 0;
+        dropHolder(slot);
+    }
+
+    private void dropHolder(Slot slot) {
         if (slot.holder != null) {
             if (slot.suspect) {
                 suspects.onUnlocked(slot);
@@ -430,7 +565,8 @@ public final class Window {
 
     /** Why the acknowledgement is refused, or {@code NONE}. */
     ErrorCode check(Holder holder, Acknowledgement acknowledgement) {
-        if (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW && !settings.renews()) {
+        if (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED
+                || (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW && !settings.renews())) {
             return ErrorCode.INVALID_REQUEST;
         }
         int index = indexOf(acknowledgement.firstOffset());
@@ -440,17 +576,20 @@ public final class Window {
                 if (offset >= endOffset) {
                     return ErrorCode.INVALID_REQUEST;
                 }
-                return offset >= 0 && offset < scanOffset() ? ErrorCode.RECORD_FINISHED : ErrorCode.LOCK_LOST;
+                return offset >= 0 && offset < scanOffset() && !parked.contains(offset)
+                        ? ErrorCode.RECORD_FINISHED
+                        : ErrorCode.LOCK_LOST;
             }
             if (slot.state == State.FINISHED || slot.state == State.REJECTED) {
                 return ErrorCode.RECORD_FINISHED;
             }
-            if (slot.state == State.ACQUIRED && !holder.equals(slot.holder)) {
+            if (slot.state == State.ACQUIRED
+                    && !mayDecide(holder, acknowledgement.decision().lockId(), slot)) {
                 return ErrorCode.RECORD_LOCKED;
             }
             // Before the record is sent, an acknowledgement can only be about a delivery of an earlier window.
             if (slot.state != State.ACQUIRED
-                    || slot.dueMs == UNSENT
+                    || slot.dueMs == Slot.UNSENT
                     || (acknowledgement.deliveryCount() != 0 && acknowledgement.deliveryCount() != slot.deliveries)) {
                 return ErrorCode.LOCK_LOST;
             }
@@ -458,26 +597,36 @@ public final class Window {
         return ErrorCode.NONE;
     }
 
+    private static boolean mayDecide(Holder holder, long lockId, Slot slot) {
+        return lockId == 0
+                ? holder.equals(slot.holder)
+                : slot.lockId != 0 && (lockId == slot.lockId || lockId == QueueDecision.ANY_LOCK);
+    }
+
     /** Applies an acknowledgement that {@link #check} has passed. */
     void apply(Acknowledgement acknowledgement, long nowMs) {
         int index = indexOf(acknowledgement.firstOffset());
         for (Slot slot : slots.subList(index, index + acknowledgement.length())) {
-            apply(slot, acknowledgement.outcome(), nowMs);
+            apply(slot, acknowledgement.decision(), nowMs);
         }
     }
 
-    private void apply(Slot slot, QueueOutcome outcome, long nowMs) {
-        switch (outcome) {
+    private void apply(Slot slot, QueueDecision decision, long nowMs) {
+        switch (decision.outcome()) {
             case QUEUE_OUTCOME_ACCEPT -> finish(slot);
             case QUEUE_OUTCOME_RELEASE -> {
                 unlock(slot);
                 slot.suspect = false;
-                fail(slot, nowMs);
+                fail(slot, decision.delayMs(), nowMs);
             }
             case QUEUE_OUTCOME_REJECT -> kill(slot, State.REJECTED);
             case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + Math.max(slot.lockMs, settings.lockMs()));
             case QUEUE_OUTCOME_RETURN -> giveBack(slot);
-            default -> throw new IllegalArgumentException("no outcome: " + outcome);
+            default -> throw new IllegalArgumentException("no outcome: " + decision);
+        }
+        if (slot.isDead()) {
+            slot.reason = decision.reason();
+            reasonBytes += reasonBytes(slot);
         }
         changes++;
     }
@@ -494,10 +643,11 @@ public final class Window {
 
     /** Decides about records on a worker's behalf, as far as it still holds them. */
     public void settle(Holder holder, List<Taken.Delivery> records, QueueOutcome outcome, long nowMs) {
+        QueueDecision decision = QueueDecision.of(outcome);
         for (Taken.Delivery record : records) {
             Slot slot = heldSlot(holder, record);
             if (slot != null) {
-                apply(slot, outcome, nowMs);
+                apply(slot, decision, nowMs);
             }
         }
     }
@@ -507,16 +657,16 @@ public final class Window {
         suspects.dismiss(holder);
         for (Slot slot : slots) {
             if (holder.equals(slot.holder)) {
-                endUnanswered(slot, holder, nowMs);
+                endUnanswered(slot, nowMs);
             }
         }
     }
 
-    private void endUnanswered(Slot slot, Holder holder, long nowMs) {
-        if (slot.dueMs == UNSENT) {
+    private void endUnanswered(Slot slot, long nowMs) {
+        if (slot.dueMs == Slot.UNSENT) {
             giveBack(slot);
-        } else if (slot.suspect && holder.isCertain(slot)) {
-            fail(slot, nowMs);
+        } else if (slot.suspect && (slot.holder == null || slot.holder.isCertain(slot))) {
+            fail(slot, OptionalLong.empty(), nowMs);
         } else {
             slot.suspect = true;
             giveBack(slot);
@@ -538,9 +688,10 @@ public final class Window {
             if (slot.dueMs > nowMs) {
                 setDue(slot, slot.dueMs);
             } else if (slot.state == State.ACQUIRED) {
-                Holder holder = Objects.requireNonNull(slot.holder);
-                holder.onExpired(slot, nowMs);
-                endUnanswered(slot, holder, nowMs);
+                if (slot.holder != null) {
+                    slot.holder.onExpired(slot, nowMs);
+                }
+                endUnanswered(slot, nowMs);
             } else {
                 makeAvailable(slot);
                 searchIndex = 0;
@@ -601,6 +752,7 @@ public final class Window {
             makeAvailable(slot);
         } else {
             slot.state = State.DELAYED;
+            mayHaveIdle = true;
             setDue(slot, notBeforeMs);
         }
     }
@@ -619,12 +771,13 @@ public final class Window {
         changes++;
     }
 
-    private void fail(Slot slot, long nowMs) {
+    private void fail(Slot slot, OptionalLong delayMs, long nowMs) {
         slot.deliveries = (short) Math.min(slot.deliveries, FAILURES_MAX);
         if (settings.hasDeliveryLimit() && slot.deliveries >= settings.deliveryLimit()) {
             kill(slot, State.EXHAUSTED);
         } else {
-            offer(slot, settings.backoffMs() == 0 ? 0 : nowMs + settings.backoffAfter(slot.deliveries));
+            long pauseMs = delayMs.orElse(settings.backoffMs() == 0 ? 0 : settings.backoffAfter(slot.deliveries));
+            offer(slot, pauseMs == 0 ? 0 : nowMs + pauseMs);
         }
         changes++;
     }
@@ -642,6 +795,7 @@ public final class Window {
 
     private void finish(Slot slot) {
         dead -= slot.isDead() ? 1 : 0;
+        reasonBytes -= reasonBytes(slot);
         slot.state = State.FINISHED;
         unlock(slot);
         unfinished--;
@@ -649,6 +803,7 @@ public final class Window {
         if (!lastOfKey.isEmpty()) {
             searchIndex = 0;
             lastOfKey.computeIfPresent(slot.key, (key, last) -> last.offset == slot.offset ? slot.predecessor() : last);
+            parked.wake(slot.key);
         }
     }
 
@@ -657,19 +812,21 @@ public final class Window {
     /** The oldest dead records that are due. One that was refused before goes alone. */
     public Taken dead(int bytesMax, long nowMs) {
         List<Taken.Delivery> taken = new ArrayList<>();
-        long position = 0;
+        Slot.Place first = place;
+        Slot.Place last = place;
         long bytes = 0;
         for (Slot slot : slots) {
             if (!slot.isDead() || slot.dueMs > nowMs) {
                 continue;
             }
             if (taken.isEmpty()) {
-                position = slot.place.position();
-            } else if (slot.dueMs != 0 || slot.place.end() - position > Math.max(bytes, bytesMax)) {
+                first = slot.place;
+            } else if (slot.dueMs != 0 || slot.place.isBeyond(first, last, Math.max(bytes, bytesMax))) {
                 break;
             }
-            bytes = slot.place.end() - position;
-            taken.add(new Taken.Delivery(slot.offset, slot.deliveries, slot.state == State.REJECTED));
+            last = slot.place;
+            bytes = last.end() - first.position();
+            taken.add(new Taken.Delivery(slot.offset, slot.deliveries, slot.state == State.REJECTED, slot.reason));
             if (slot.dueMs != 0) {
                 break;
             }
@@ -709,7 +866,7 @@ public final class Window {
     /** The oldest unfinished record, or the next one. */
     public long startOffset() {
         tidy();
-        return slots.isEmpty() ? scanOffset() : slots.get(0).offset;
+        return Math.min(parked.firstOffset(), slots.isEmpty() ? scanOffset() : slots.get(0).offset);
     }
 
     /** The stored form, which begins at {@link #startOffset}. Older nodes know no suspects. */
@@ -724,7 +881,7 @@ public final class Window {
         if (endEpoch >= 0) {
             stored.setEndEpoch(endEpoch);
         }
-        StoredWindows.addRuns(stored, startOffset, List.of(slots, unread), withSuspects);
+        StoredWindows.addRuns(stored, startOffset, List.of(slots, unread), withSuspects, advancedMs);
         StoredWindows.addHotKey(stored, lastOfKey.values());
         return stored;
     }

@@ -18,6 +18,7 @@ import io.lograft.broker.request.RequestChain;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.OffsetReply;
+import io.lograft.features.queues.window.Limit;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.proto.batch.BatchBuilder;
@@ -142,7 +143,7 @@ class ShareFetchTest {
 
     private void start(ShareSession by, List<Partition> from, Consumer<List<TopicIdPartition>> then) {
         by.want(from.stream().map(partition -> partition.id).toList(), List.of());
-        by.fetch(by.admit(RecordingChain.ALICE, true), 10, BYTES, BYTES, true, TAKEN_MS, fetched -> {
+        by.fetch(by.admit(RecordingChain.ALICE, true), new Limit(10, BYTES, true), BYTES, TAKEN_MS, fetched -> {
             fetched.memory().release();
             // A record that was returned has lost no attempt.
             fetched.parts()

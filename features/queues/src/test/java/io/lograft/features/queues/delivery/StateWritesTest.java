@@ -27,7 +27,7 @@ class StateWritesTest {
     private final StateWrites writes = new StateWrites(
             leadership(),
             ShareClaim.getDefaultInstance(),
-            () -> new StateWrites.Content(0, ByteString.EMPTY, List.of()),
+            () -> new StateWrites.Content(0, ByteString.EMPTY, List.of(), List.of()),
             refusedHolders -> {},
             () -> {});
 

@@ -131,7 +131,7 @@ class WindowLoadTest {
         QueueLeadership led = new QueueLeadership(
                 new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), LEADER_EPOCH);
         List<Window> loaded = new ArrayList<>();
-        loop.execute(new WindowLoad(led, (window, claim) -> loaded.add(window), () -> {})::start);
+        loop.execute(new WindowLoad(led, bytes -> true, (window, claim) -> loaded.add(window), () -> {})::start);
         scheduler.runFor(100);
         assertEquals(1, loaded.size());
         return loaded.get(0);

@@ -143,7 +143,11 @@ final class LeaseStreamTest implements Link<LeaseResponse> {
                 LeaseRequest.newBuilder().setCancel(true));
         assertEquals(
                 Collections.nCopies(
-                        2, LeaseResponse.newBuilder().setFetched(true).build()),
+                        2,
+                        LeaseResponse.newBuilder()
+                                .setFetched(true)
+                                .setTakesDetails(true)
+                                .build()),
                 responses);
         assertTrue(reading);
     }

@@ -227,9 +227,9 @@ class WindowTest {
         decide("a", 1, 1, QUEUE_OUTCOME_RELEASE);
         window.delay(List.of(new Taken.Delivery(1, 1, false)), 60_000);
         ShareWindow stored = window.store(CAPACITY, true).build();
-        assertEquals(new StoredWindows.Oldest(4, 0), StoredWindows.oldest(0, stored, true, 59_999));
-        assertEquals(new StoredWindows.Oldest(1, 60_000), StoredWindows.oldest(0, stored, true, 60_000));
-        assertEquals(new StoredWindows.Oldest(0, 0), StoredWindows.oldest(0, stored, false, 59_999));
+        assertEquals(new StoredWindows.Oldest(4, 0), StoredWindows.oldest(0, stored, List.of(), true, 59_999));
+        assertEquals(new StoredWindows.Oldest(1, 60_000), StoredWindows.oldest(0, stored, List.of(), true, 60_000));
+        assertEquals(new StoredWindows.Oldest(0, 0), StoredWindows.oldest(0, stored, List.of(), false, 59_999));
     }
 
     @Test
@@ -426,7 +426,7 @@ class WindowTest {
                 .addRuns(ShareRun.newBuilder().setLength(2).setDeliveries(3));
         for (String problem : List.of("", "a letter was refused")) {
             var measurements =
-                    StoredWindows.describe(0, stored.setProblem(problem).build(), 0, 2, true, 0);
+                    StoredWindows.describe(0, stored.setProblem(problem).build(), List.of(), 0, 2, true, 0);
             assertEquals(2, measurements.getFailing());
             assertEquals(problem.isEmpty(), measurements.getProblemIsFailing());
         }
@@ -439,7 +439,7 @@ class WindowTest {
         window.endBatch(0);
         ShareWindow stored = window.store(CAPACITY, true).build();
         for (long logStartOffset : List.of(3L, 7L)) {
-            var measurements = StoredWindows.describe(0, stored, logStartOffset, 10, false, 0);
+            var measurements = StoredWindows.describe(0, stored, List.of(), logStartOffset, 10, false, 0);
             window = new Window(0, stored, 10, SETTINGS);
             window.dropBelow(logStartOffset);
             assertEquals(

@@ -1,0 +1,240 @@
+package io.lograft.gateway;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.Timer;
+import io.lograft.base.TopicId;
+import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.client.core.Failures;
+import io.lograft.client.core.queue.Lease;
+import io.lograft.client.core.queue.LeasedRecord;
+import io.lograft.client.core.queue.QueueMember;
+import io.lograft.proto.v1.AcknowledgeResponse;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.PullResponse;
+import io.lograft.proto.v1.QueueAcknowledgement;
+import io.lograft.proto.v1.QueueStart;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The member of a queue that one identity's unary calls share, so that a call need not join and connect. It holds no lock: the leaders store those
+ * under their IDs. It leaves when it has been idle for a while. Owned by its loop.
+ */
+@NullMarked
+final class PullWorker implements GatewayStream, QueueMember.Worker {
+    private static final long IDLE_MS = 10_000;
+    private static final long JOIN_MS = 8_000;
+
+    /** An empty response must mean that the leaders had time to answer. */
+    private static final long WAIT_MIN_MS = 500;
+
+    /** The member with its streams. */
+    private static final long BYTES = 32 << 10;
+
+    record Key(String queue, TopicId topic) {}
+
+    private final Gateway gateway;
+    private final LoopGateway here;
+    private final Key key;
+    private final QueueMember member;
+    private final FetchPacing pacing;
+    private final Set<PullCall> pulls = new LinkedHashSet<>();
+
+    /** What starts the waits of the calls that came before the member had joined. */
+    private final Map<PullCall, Runnable> early = new LinkedHashMap<>();
+
+    private final Set<AcknowledgeCall> acknowledgements = new LinkedHashSet<>();
+    private Timer idle = () -> {};
+    private Error fetchFailure = Error.getDefaultInstance();
+    private long fetchFailedMs = Long.MIN_VALUE;
+    private boolean joining;
+    private boolean pumpDue;
+    private boolean ended;
+
+    private PullWorker(Gateway gateway, LoopGateway here, Key key, QueueStart start, String host) {
+        this.gateway = gateway;
+        this.here = here;
+        this.key = key;
+        this.member = here.newWorker(start, host, this);
+        this.pacing = new FetchPacing(gateway.responses(), here.loop(), this::pumpSoon);
+    }
+
+    /** Throws {@link LograftException} if the node is stopping, or has no memory for another one. */
+    static PullWorker open(Gateway gateway, LoopGateway here, Key key, QueueStart start, String host) {
+        if (gateway.work().isStopping()) {
+            throw stopping();
+        }
+        InFlightBudget budget = gateway.published();
+        // Idle workers must leave room for publishers.
+        if (budget.bytesInFlight() > budget.bytesMax() / 2 || !budget.tryTake(BYTES)) {
+            throw new LograftException(
+                    ErrorCode.THROTTLED,
+                    "pending requests and queues that are pulled from take " + budget.bytesInFlight()
+                            + " bytes, more than half of gateway.bytes.max=" + budget.bytesMax() + "; retry later");
+        }
+        PullWorker worker = new PullWorker(gateway, here, key, start, host);
+        here.opened(worker);
+        // This can fail the worker, which must have its first call by then.
+        here.loop().execute(() -> worker.member.connectForPulls(key.topic()));
+        return worker;
+    }
+
+    CompletableFuture<PullResponse> pull(int recordsMax, long waitMs, BooleanSupplier cancelled) {
+        if (!joining) {
+            joining = true;
+            here.loop().execute(() -> member.join(key.topic()));
+        }
+        PullCall call = new PullCall(gateway, here.loop(), recordsMax, cancelled);
+        call.unlessRecordsWithin(
+                JOIN_MS,
+                () -> call.fail(new LograftException(
+                        ErrorCode.TIMED_OUT,
+                        "the queue's coordinator has not answered within " + JOIN_MS + " ms; pull again")));
+        early.put(call, () -> {
+            long sinceMs = here.loop().clock().monotonicMs();
+            call.unlessRecordsWithin(Math.max(WAIT_MIN_MS, waitMs), () -> endWait(call, sinceMs));
+            pulls.add(call);
+        });
+        return track(call.result, () -> {
+            early.remove(call);
+            pulls.remove(call);
+        });
+    }
+
+    /** A partition that could not be asked may have records, so that is an error rather than an empty response. */
+    private void endWait(PullCall call, long sinceMs) {
+        OptionalInt unreached = IntStream.range(0, member.partitionCount())
+                .filter(partition -> member.leaseOf(partition) == null)
+                .findFirst();
+        if (unreached.isPresent()) {
+            call.fail(new LograftException(
+                    ErrorCode.NO_LEADER,
+                    "no record has arrived, and partition " + unreached.getAsInt()
+                            + " has no leader that this node reaches; pull again"));
+        } else if (fetchFailedMs >= Math.max(sinceMs, here.loop().clock().monotonicMs() - WAIT_MIN_MS)) {
+            call.fail(Failures.of(fetchFailure));
+        } else {
+            call.finish();
+        }
+    }
+
+    CompletableFuture<AcknowledgeResponse> acknowledge(List<QueueAcknowledgement> sent) {
+        AcknowledgeCall call = new AcknowledgeCall(member, here.loop(), sent, this::pumpSoon);
+        acknowledgements.add(call);
+        here.loop().execute(call::attempt);
+        return track(call.result, () -> acknowledgements.remove(call));
+    }
+
+    private <P> CompletableFuture<P> track(CompletableFuture<P> result, Runnable forget) {
+        idle.cancel();
+        pumpSoon();
+        return result.whenComplete((response, failed) -> here.loop().execute(() -> {
+            forget.run();
+            idle.cancel();
+            if (!ended && early.isEmpty() && pulls.isEmpty() && acknowledgements.isEmpty()) {
+                idle = here.loop().schedule(IDLE_MS, this::drain);
+            }
+            pumpSoon();
+        }));
+    }
+
+    @Override
+    public int onRecords(Lease from, List<LeasedRecord> records) {
+        if (from.lockId() == 0) {
+            LograftException why = new LograftException(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "Pull needs feature level 10, and a leader has a lower one; use Receive, or upgrade all nodes and"
+                            + " run: lograft feature upgrade");
+            pulls.forEach(call -> call.fail(why));
+            return 0;
+        }
+        int taken = 0;
+        for (Iterator<PullCall> calls = pulls.iterator(); calls.hasNext() && taken < records.size(); ) {
+            PullCall call = calls.next();
+            // A suspect is charged for its worker's crash, so records of other fetches stay away from it.
+            if (from.broughtSuspect() && !call.isEmpty()) {
+                continue;
+            }
+            while (taken < records.size() && call.add(records.get(taken), from.lockId())) {
+                taken++;
+            }
+            if (from.broughtSuspect()) {
+                call.finish();
+            }
+        }
+        return taken;
+    }
+
+    @Override
+    public void onFetchFailed(Error why) {
+        fetchFailure = why;
+        fetchFailedMs = here.loop().clock().monotonicMs();
+    }
+
+    /** Its locks do not end with a lease. */
+    @Override
+    public void onLost(Lease lease) {}
+
+    @Override
+    public void onChanged() {
+        pumpSoon();
+    }
+
+    private void pumpSoon() {
+        if (!pumpDue) {
+            pumpDue = true;
+            here.loop().execute(this::pump);
+        }
+    }
+
+    private void pump() {
+        pumpDue = false;
+        if (ended) {
+            return;
+        }
+        if (member.hasJoined()) {
+            early.values().forEach(Runnable::run);
+            early.clear();
+        }
+        pacing.fetch(member.leases(), pulls.stream().mapToLong(PullCall::credit).sum());
+    }
+
+    @Override
+    public void drain() {
+        onFailed(stopping());
+    }
+
+    private static LograftException stopping() {
+        return new LograftException(ErrorCode.SHUTTING_DOWN, "the node is stopping; send the request to another node");
+    }
+
+    @Override
+    public void onFailed(LograftException why) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        idle.cancel();
+        here.pullWorkers().remove(key, this);
+        here.ended(this);
+        pacing.release();
+        gateway.published().release(BYTES);
+        early.keySet().forEach(call -> call.fail(why));
+        pulls.forEach(call -> call.fail(why));
+        acknowledgements.forEach(call -> call.fail(why));
+        // A lease may be in the middle of a response.
+        here.loop().execute(() -> {
+            var unused = member.leave();
+        });
+    }
+}

@@ -35,12 +35,17 @@ public final class Main {
 
     /** Runs the node until it ends. */
     public static void main(String[] args) {
-        int code = run(args, System.getenv(), Path.of(System.getProperty("user.home")));
+        runThen(args, () -> {});
+    }
+
+    /** As {@link #main}. The task runs when the node has stopped, before the process ends. */
+    public static void runThen(String[] args, Runnable afterStop) {
+        int code = run(args, System.getenv(), Path.of(System.getProperty("user.home")), afterStop);
         LogManager.shutdown();
         System.exit(code);
     }
 
-    private static int run(String[] args, Map<String, String> environment, Path home) {
+    private static int run(String[] args, Map<String, String> environment, Path home, Runnable afterStop) {
         NodeOptions options;
         try {
             Arguments arguments = Arguments.parse(args);
@@ -55,15 +60,15 @@ public final class Main {
             mistakes.getMessage().lines().forEach(line -> System.err.println("  " + line));
             return USAGE;
         }
-        return run(options);
+        return run(options, afterStop);
     }
 
-    private static int run(NodeOptions options) {
+    private static int run(NodeOptions options, Runnable afterStop) {
         CompilerPriority.lower();
         Node node = null;
         try {
             node = new Node(Wiring.wire(options, new Fault()));
-            stopOnSignal(node);
+            stopOnSignal(node, afterStop);
             node.rehearseAtStart();
             node.start();
             NodeFailure why = node.awaitEnd();
@@ -87,8 +92,12 @@ public final class Main {
         System.err.println("lograft server: " + why.getMessage());
     }
 
-    private static void stopOnSignal(Node node) {
-        Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "stop"));
+    private static void stopOnSignal(Node node, Runnable afterStop) {
+        Runnable stop = () -> {
+            node.stop();
+            afterStop.run();
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
     }
 
     /** What the command line says. */

@@ -15,7 +15,12 @@ public final class NodeClasses {
 
     /** Becomes a node. It ends this process itself, with an exit code of its own. */
     public static void run(String... arguments) throws Exception {
-        call(MAIN, "main", MethodType.methodType(void.class, String[].class), arguments);
+        call(MAIN, "main", MethodType.methodType(void.class, String[].class), (Object) arguments);
+    }
+
+    /** As {@link #run}. The task runs when the node has stopped, before the process ends. */
+    public static void runThen(String[] arguments, Runnable afterStop) throws Exception {
+        call(MAIN, "runThen", MethodType.methodType(void.class, String[].class, Runnable.class), arguments, afterStop);
     }
 
     /** What a node would do with this file; the exception's message names every mistake in it. */
@@ -24,10 +29,10 @@ public final class NodeClasses {
         return (Map<String, String>) call(PREVIEW, "of", MethodType.methodType(Map.class, Path.class), file);
     }
 
-    private static Object call(String type, String method, MethodType signature, Object argument) throws Exception {
+    private static Object call(String type, String method, MethodType signature, Object... arguments) throws Exception {
         MethodHandle handle = MethodHandles.publicLookup().findStatic(Class.forName(type), method, signature);
         try {
-            return handle.invoke(argument);
+            return handle.invokeWithArguments(arguments);
         } catch (Exception | Error failure) {
             throw failure;
         } catch (Throwable impossible) {

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -84,19 +85,27 @@ public final class Topics implements AutoCloseable {
         }
     }
 
-    /** Waits for a moment, because the broker that is asked may not have heard of a new topic yet. */
     TopicDescription existing(String name) {
+        return onceKnown(() -> Clients.describe(admin, name));
+    }
+
+    /** Repeats the lookup for a moment, because each request may reach a broker that has not heard of a new topic yet. */
+    static <T> T onceKnown(Supplier<T> lookup) {
         long startedNs = System.nanoTime();
-        Optional<TopicDescription> found = describe(name);
-        while (found.isEmpty() && System.nanoTime() - startedNs < PROPAGATION_LIMIT.toNanos()) {
-            LockSupport.parkNanos(POLL.toNanos());
-            found = describe(name);
+        while (true) {
+            try {
+                return lookup.get();
+            } catch (UnknownTopicOrPartitionException absent) {
+                if (System.nanoTime() - startedNs >= PROPAGATION_LIMIT.toNanos()) {
+                    throw absent;
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
         }
-        return found.orElseGet(() -> Clients.describe(admin, name));
     }
 
     public Map<TopicPartition, Long> ends(String topic) {
-        return Clients.ends(admin, Clients.partitions(existing(topic)));
+        return onceKnown(() -> Clients.ends(admin, Clients.partitions(Clients.describe(admin, topic))));
     }
 
     public Optional<String> config(String topic, String name) {

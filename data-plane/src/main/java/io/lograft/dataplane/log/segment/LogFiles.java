@@ -142,7 +142,12 @@ public final class LogFiles {
 
     /** Makes an empty segment with a durable header; its name is durable after {@link #sync}. */
     public ActiveSegment createSegment(long baseOffset) throws IOException {
-        return create(log(baseOffset), baseOffset);
+        return create(log(baseOffset), baseOffset, true);
+    }
+
+    /** As {@link #createSegment}, but the caller must sync the file before it is used. */
+    public ActiveSegment createUnsyncedSegment(long baseOffset) throws IOException {
+        return create(log(baseOffset), baseOffset, false);
     }
 
     /**
@@ -152,7 +157,7 @@ public final class LogFiles {
      */
     public ActiveSegment createNext() throws IOException {
         refuseIfWritten(next());
-        return withDurableName(create(next(), -1));
+        return withDurableName(create(next(), -1, true));
     }
 
     private ActiveSegment withDurableName(ActiveSegment created) throws IOException {
@@ -447,13 +452,15 @@ public final class LogFiles {
         disk.rename(replacing(baseOffset), directory.resolve(aside));
     }
 
-    private ActiveSegment create(Path path, long baseOffset) throws IOException {
+    private ActiveSegment create(Path path, long baseOffset, boolean sync) throws IOException {
         disk.delete(path);
         SegmentHeader header = newHeader();
         DiskFile file = disk.open(path, true);
         try {
             file.append(new ByteBuffer[] {header.encode()}, 1);
-            file.force();
+            if (sync) {
+                file.force();
+            }
             SegmentIndex index = new SegmentIndex(Math.max(baseOffset, 0));
             return new ActiveSegment(file, header.uuid(), header.createdMs(), baseOffset, index, baseOffset >= 0);
         } catch (IOException e) {

@@ -92,7 +92,7 @@ final class FirstSegments {
         }
         running = !batch.isEmpty() && !context.outcome().isFailed();
         if (running) {
-            new ParallelJobs<>(io, context.flushers(), batch, this::createFiles, failed -> endBatch(batch, failed))
+            new ParallelJobs<>(io, context.flushers(), batch, this::createFiles, failed -> syncFiles(batch, failed))
                     .run(PARALLELISM);
         }
     }
@@ -103,8 +103,22 @@ final class FirstSegments {
             throw new FileAlreadyExistsException(files.directory().toString());
         }
         files.disk().createDirectory(files.directory());
-        creation.segment = files.createSegment(creation.log.offset());
-        files.sync();
+        creation.segment = files.createUnsyncedSegment(creation.log.offset());
+    }
+
+    /** Only after all files exist, so that the first syncs write the file system's blocks for many of them. */
+    private void syncFiles(List<Creation> batch, Map<Creation, IOException> notCreated) {
+        ParallelJobs.Job<Creation> sync = creation -> {
+            if (creation.segment != null) {
+                creation.segment.file().force();
+                creation.log.files().sync();
+            }
+        };
+        new ParallelJobs<>(io, context.flushers(), batch, sync, failed -> {
+                    failed.putAll(notCreated);
+                    endBatch(batch, failed);
+                })
+                .run(PARALLELISM);
     }
 
     private void endBatch(List<Creation> batch, Map<Creation, IOException> failed) {

@@ -186,7 +186,7 @@ public final class LograftCluster implements AutoCloseable {
         try {
             node.start();
             started.complete(null);
-        } catch (NodeFailure | RuntimeException failed) {
+        } catch (NodeFailure | RuntimeException | LinkageError failed) {
             started.completeExceptionally(failed);
         }
     }

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-base</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -4,12 +4,13 @@ import { confirmChange, openDialog } from '../common/dialog.js';
 import { input, numberInput, textarea } from '../common/form.js';
 import { count, number, toBase64 } from '../common/format.js';
 import { usePagedTable } from '../common/list.js';
-import { headers, whole } from '../common/parse.js';
+import { headers, OFFSET_MAX, whole } from '../common/parse.js';
 import { href, parameter } from '../common/route.js';
 import { part, usePoll, useTask } from '../common/state.js';
 import { button, card, dangerButton, empty, heading, loaded, notice, tabs } from '../common/ui.js';
 import { messageBrowser } from './messages.js';
 import { topicLoss } from './topic-deletion.js';
+import { topicKeys } from './topic-keys.js';
 import { topicSettings } from './topic-settings.js';
 import { topicStorage } from './topic-storage.js';
 import { isInternal, replicationBadge } from './topics.js';
@@ -18,7 +19,7 @@ import { isInternal, replicationBadge } from './topics.js';
 
 /** @param {string} topic @param {() => void} onProduced */
 function produce(topic, onProduced) {
-  const values = reactive({ key: '', value: '', headers: '', partition: '' });
+  const values = reactive({ key: '', value: '', headers: '', partition: '', messageId: '', lastOffset: '', endOffset: '' });
   openDialog({
     title: 'Produce a record',
     content: () => [
@@ -26,6 +27,9 @@ function produce(topic, onProduced) {
       textarea('Value', values, 'value', { rows: 7 }),
       textarea('Headers, one per line', values, 'headers', { rows: 2, placeholder: 'name=value' }),
       numberInput('Partition', values, 'partition', { placeholder: 'By key' }),
+      input('Message ID', values, 'messageId', { placeholder: 'None' }),
+      numberInput('Expected last offset', values, 'lastOffset', { placeholder: 'Of the key; -1 if it must be new' }),
+      numberInput('Expected end offset', values, 'endOffset', { placeholder: 'Of the partition' }),
     ],
     action: () => 'Produce',
     async submit() {
@@ -34,12 +38,15 @@ function produce(topic, onProduced) {
         value: toBase64(values.value),
         headers: headers(values.headers).map(([name, value]) => ({ name, value: toBase64(value) })),
         partition: whole('Partition', values.partition, 0),
+        messageId: values.messageId,
+        expectedKeyOffset: values.lastOffset.trim() === '-1' ? '-1' : whole('Expected last offset', values.lastOffset, 0, OFFSET_MAX),
+        expectedEndOffset: whole('Expected end offset', values.endOffset, 0, OFFSET_MAX),
       };
-      /** @type {{statuses: {error?: {message: string}, partition: number, offset: string}[]}} */
+      /** @type {{statuses: {error?: {message: string}, partition: number, offset: string, duplicate?: boolean}[]}} */
       const { statuses: [status] } = await call('MessagingService/Publish', { topic, records: [record] });
       if (status.error) throw new ApiError(status.error.message, '');
       onProduced();
-      return `Produced to partition ${status.partition} at offset ${status.offset}`;
+      return `${status.duplicate ? 'Already produced' : 'Produced'} to partition ${status.partition} at offset ${status.offset}`;
     },
   });
 }
@@ -98,8 +105,9 @@ export function topicScreen() {
         button('Produce record', () => produce(name, () => changes.produced++), { class: 'primary' }),
       ]),
       isInternal(name) && notice('This topic holds internal state, so the console neither deletes it nor produces to it.', 'plain'),
-      tabs('topic', { name }, ['Messages', 'Partitions', 'Storage', 'Settings'], tab()),
+      tabs('topic', { name }, ['Messages', 'Lookup', 'Partitions', 'Storage', 'Settings'], tab()),
       tab() === 'messages' && part('messages', () => messageBrowser(name, () => changes.produced)),
+      tab() === 'lookup' && part('lookup', () => topicKeys(name)),
       tab() === 'partitions' && card('Partitions', loaded(detail, partitions)),
       tab() === 'storage' && part('storage', () => topicStorage(name)),
       tab() === 'settings' && part('settings', () => topicSettings(name)),

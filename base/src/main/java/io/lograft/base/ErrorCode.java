@@ -387,7 +387,19 @@ public enum ErrorCode {
             false,
             false,
             "another worker holds the record",
-            "acknowledge a record on the stream that delivered it, before its lock expires");
+            "acknowledge a record on the stream that delivered it, before its lock expires"),
+    CONFLICT(
+            76,
+            false,
+            false,
+            "a record's expected offset is not the actual one, so it was not written",
+            "read what was written meanwhile, and decide again"),
+    MESSAGE_ID_REUSED(
+            77,
+            false,
+            false,
+            "the message ID belongs to a record with another key or value",
+            "give each message its own ID, and repeat a message unchanged");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

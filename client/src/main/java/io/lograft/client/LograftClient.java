@@ -74,6 +74,7 @@ public final class LograftClient implements AutoCloseable {
     private final MetadataWatch metadata;
     private final Groups groups;
     private final Admin admin;
+    private final Messaging messaging;
     private final ClientCounters counters = new ClientCounters();
     private final Shell shell;
     private final Set<Runnable> closers = ConcurrentHashMap.newKeySet();
@@ -99,6 +100,7 @@ public final class LograftClient implements AutoCloseable {
         TopicLookup topics = new TopicLookup(metadata, loop);
         this.groups =
                 new Groups(new GroupCalls(calls), new GroupListing(net, loop, metadata, ADMIN_BACKOFF, rng), topics);
+        this.messaging = new Messaging(calls, rng);
         this.admin = new Admin(
                 calls,
                 new PartitionOffsets(offsets, topics),
@@ -158,6 +160,11 @@ public final class LograftClient implements AutoCloseable {
 
     public Admin admin() {
         return admin;
+    }
+
+    /** Message IDs, conditional appends and reads by key. */
+    public Messaging messaging() {
+        return messaging;
     }
 
     /**

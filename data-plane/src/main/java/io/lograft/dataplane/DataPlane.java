@@ -8,6 +8,7 @@ import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.dataplane.api.KeyReply;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.OffsetQuery;
@@ -18,6 +19,7 @@ import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.proto.v1.ReadKeyRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +91,9 @@ public interface DataPlane {
      * @param beforeOffset at most the high watermark; -1 for the high watermark
      */
     void deleteRecords(TopicIdPartition id, int leaderEpoch, long beforeOffset, DeleteReply reply);
+
+    /** Reads one key's committed records in a partition that this node leads. The query has a limit and a timeout. */
+    void readKey(TopicIdPartition id, int leaderEpoch, ReadKeyRequest query, KeyReply reply);
 
     /** Who leads a partition that has a replica here; {@link LeaderHint#UNKNOWN} for any other. */
     LeaderHint leaderOf(TopicIdPartition id);

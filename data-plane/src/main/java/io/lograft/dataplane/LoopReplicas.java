@@ -7,6 +7,7 @@ import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription.End;
+import io.lograft.dataplane.api.KeyReply;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
@@ -30,6 +31,7 @@ import io.lograft.dataplane.replication.FollowerLink;
 import io.lograft.dataplane.replication.OfferIntake;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.proto.v1.ReadKeyRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -221,6 +223,15 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
             return;
         }
         partition.deleteRecords(leaderEpoch, beforeOffset, reply);
+    }
+
+    void readKey(TopicIdPartition id, int leaderEpoch, ReadKeyRequest query, KeyReply reply) {
+        Partition partition = partitions.get(id);
+        if (partition == null) {
+            reply.onError(ErrorCode.NOT_LEADER, notHere(id));
+            return;
+        }
+        partition.readKey(leaderEpoch, query, reply);
     }
 
     private static String readOnly(Partition partition) {

@@ -14,6 +14,7 @@ import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.dataplane.api.KeyReply;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.MirrorLogs;
@@ -27,6 +28,7 @@ import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.group.NodeGroups;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.LargePushes;
@@ -41,6 +43,7 @@ import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.proto.v1.ReadKeyRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,6 +72,7 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
     private final List<LoopReplicas> replicas;
     private final Counters counters = new Counters();
     private final LargePushes largePushes = new LargePushes();
+    private final IdPages idPages;
     private final NodeGroups groups;
     private final NodeTransactions transactions;
     private final Map<TopicIdPartition, Leadership> leaderships = new ConcurrentHashMap<>();
@@ -110,6 +114,7 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
             LongSupplier lastControllerContactMs,
             Supplier<GroupLimits> groupLimits) {
         this.options = options;
+        this.idPages = new IdPages(options.indexes().messageIdBytes());
         this.loops = List.copyOf(loops);
         List<List<TopicIdPartition>> found = new ArrayList<>();
         this.loops.forEach(loop -> found.add(new ArrayList<>()));
@@ -124,7 +129,8 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
                     lastControllerContactMs,
                     this::leaderOf,
                     counters,
-                    largePushes);
+                    largePushes,
+                    idPages);
             perLoop.add(new LoopReplicas(context, net, hosts, found.get(i)));
         }
         this.replicas = List.copyOf(perLoop);
@@ -132,6 +138,11 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         host(GroupCoordinator.TOPIC, groups);
         this.transactions = new NodeTransactions(options.brokerId());
         host(TransactionCoordinator.TOPIC, transactions);
+    }
+
+    /** The used part of {@code message.id.bytes.max}. */
+    public long messageIdBytes() {
+        return idPages.usedBytes();
     }
 
     /** Gives every replica these extensions, in this order. Before the first metadata. */
@@ -233,6 +244,12 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         int index = indexOf(id);
         LoopReplicas target = replicas.get(index);
         loops.get(index).run(() -> target.deleteRecords(id, leaderEpoch, beforeOffset, reply));
+    }
+
+    @Override
+    public void readKey(TopicIdPartition id, int leaderEpoch, ReadKeyRequest query, KeyReply reply) {
+        int index = indexOf(id);
+        loops.get(index).run(() -> replicas.get(index).readKey(id, leaderEpoch, query, reply));
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.ReplicaContext;
@@ -54,7 +55,8 @@ class FollowerLinkTest {
                 () -> loop.clock().monotonicMs(),
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
-                new LargePushes());
+                new LargePushes(),
+                new IdPages(1 << 20));
         link = new FollowerLink(context, net, OTHER);
     }
 

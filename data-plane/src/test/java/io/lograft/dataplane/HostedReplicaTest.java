@@ -21,6 +21,7 @@ import io.lograft.dataplane.coordinator.HostedPeek;
 import io.lograft.dataplane.coordinator.HostedReplica;
 import io.lograft.dataplane.coordinator.PolledLoop;
 import io.lograft.dataplane.coordinator.ReplayScheduler;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.FollowerState;
@@ -77,7 +78,8 @@ class HostedReplicaTest {
                 () -> controllerIsHeard ? loop.clock().monotonicMs() : lastHeardMs,
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
-                new LargePushes());
+                new LargePushes(),
+                new IdPages(1 << 20));
         onLoop(() -> {
             partition = new Partition(context, this::open, id -> {}, new ParkedOffers(), state(1, 5));
             partition.listen(new HostedReplica<>(host, partition, context, replays));

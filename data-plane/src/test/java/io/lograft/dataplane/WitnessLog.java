@@ -3,6 +3,7 @@ package io.lograft.dataplane;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
+import io.lograft.dataplane.log.DerivedFiles;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
 import io.lograft.dataplane.log.EvictedPrefix;
@@ -49,6 +50,11 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     @Override
     public long logStartOffset() {
         return real.logStartOffset();
+    }
+
+    @Override
+    public Optional<DerivedFiles> derivedFiles() {
+        return real.derivedFiles();
     }
 
     @Override

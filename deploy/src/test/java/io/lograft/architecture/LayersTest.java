@@ -30,6 +30,7 @@ import io.lograft.metadata.image.PartitionTable;
 import io.lograft.metadata.image.Reassignment;
 import io.lograft.metadata.image.SnapshotReader;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.IndexConfigs;
 import io.lograft.metadata.op.InternalTopics;
 import io.lograft.metadata.op.Maintenance;
 import io.lograft.metadata.op.Outcome;
@@ -61,6 +62,7 @@ class LayersTest {
 
     /** Pure rules about names and settings, which front ends may apply early. */
     private static final DescribedPredicate<JavaClass> RULES = belongToAnyOf(
+            IndexConfigs.class,
             SchemaConfigs.class,
             TopicSettings.class,
             TopicNames.class,
@@ -163,7 +165,15 @@ class LayersTest {
                 .whereLayer("diagnostics")
                 .mayOnlyAccessLayers("client", "proto", "base")
                 .whereLayer("gateway")
-                .mayOnlyAccessLayers("broker", "client", "raft-metadata", "data-plane", "proto", "base")
+                .mayOnlyAccessLayers(
+                        "metadata for a look",
+                        "schema",
+                        "broker",
+                        "client",
+                        "raft-metadata",
+                        "data-plane",
+                        "proto",
+                        "base")
                 .whereLayer("service")
                 .mayOnlyAccessLayers("schema", "schema-client", "security", "client", "proto", "base")
                 .whereLayer("server")

@@ -8,6 +8,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.lograft.dataplane.log.compaction.BoundedRecords;
+import io.lograft.dataplane.log.keys.KeyFile;
+import io.lograft.dataplane.log.keys.KeyFileMerge;
+import io.lograft.dataplane.log.keys.KeyFileReader;
+import io.lograft.dataplane.log.keys.KeyFileWriter;
+import io.lograft.dataplane.log.keys.RecentKeys;
 import io.lograft.dataplane.log.producer.ProducerBudget;
 import io.lograft.dataplane.log.read.TailCache;
 import io.lograft.dataplane.log.segment.DirectWrites;
@@ -38,7 +43,12 @@ final class PackagesTest {
                 ProducerBudget.class,
                 DirectWrites.class,
                 StoredFiles.class,
-                BoundedRecords.class);
+                BoundedRecords.class,
+                RecentKeys.class,
+                KeyFile.class,
+                KeyFileReader.class,
+                KeyFileWriter.class,
+                KeyFileMerge.class);
         noClasses()
                 .that()
                 .resideOutsideOfPackage("io.lograft.dataplane.log..")

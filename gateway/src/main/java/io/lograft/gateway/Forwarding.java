@@ -10,6 +10,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.LoopFutures;
 import io.lograft.base.Peer;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.request.Messages;
 import io.lograft.client.core.AdminCalls;
 import io.lograft.client.core.Failures;
 import io.lograft.proto.Rpc;
@@ -30,6 +31,7 @@ import io.lograft.proto.v1.LeaderHint;
 import io.lograft.proto.v1.ListGroupsResponse;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -206,6 +208,15 @@ public final class Forwarding {
                                 indexes.stream().map(request::getPartitions).toList())
                         .build());
         add(Rpc.DELETE_RECORDS, deletions::isIncomplete, deletions);
+        add(
+                Rpc.READ_PARTITION_KEY,
+                (request, local) -> Failures.code(local.getError()) == ErrorCode.NOT_LEADER,
+                (here, request, local) -> here.callBroker(
+                        leaders.applyAsInt(Objects.requireNonNull(
+                                Messages.partition(request.getTopicId(), request.getPartition()))),
+                        Rpc.READ_PARTITION_KEY,
+                        request,
+                        TIMEOUT_MS));
         var producers = new LeaderResults<>(Rpc.DESCRIBE_PRODUCERS, leaders, (request, local, indexes) -> {
             DescribeProducersRequest.Builder part = DescribeProducersRequest.newBuilder();
             indexes.stream()

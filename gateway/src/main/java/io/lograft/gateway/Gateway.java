@@ -66,9 +66,11 @@ public final class Gateway {
             NetServer port,
             CallAcceptor<InitProducerRequest, InitProducerResponse> producerIds,
             SchemaCheck schemas,
-            StateReservations reservations) {
-        serve(port, Rpc.PUBLISH, new PublishService(this, schemas, reservations));
-        serve(port, Rpc.PUBLISH_STREAM, new PublishStreamService(this));
+            StateReservations reservations,
+            NodeMetadata metadata) {
+        serve(port, Rpc.PUBLISH, new PublishService(this, new PublishCall.Node(schemas, reservations, metadata)));
+        serve(port, Rpc.PUBLISH_STREAM, (link, peer, loop) -> new PublishStream(this, metadata, of(loop, peer), link));
+        serve(port, Rpc.READ_KEY, new KeyCalls(this, metadata));
         serve(port, Rpc.SUBSCRIBE, new SubscribeService(this));
         serve(port, Rpc.RECEIVE, (link, peer, loop) -> new ReceiveStream(this, of(loop, peer), link, peer.address()));
         PullService pulls = new PullService(this);
@@ -76,7 +78,7 @@ public final class Gateway {
         serve(port, Rpc.ACKNOWLEDGE, pulls::acknowledge);
         serve(port, Rpc.OPEN_PRODUCER, new OpenProducerService(this, producerIds));
         serve(port, Rpc.OPEN_TRANSACTIONAL_PRODUCER, new OpenTransactionalProducerService(this));
-        serve(port, Rpc.PUBLISH_TRANSACTION, new PublishTransactionService(this));
+        serve(port, Rpc.PUBLISH_TRANSACTION, new PublishTransactionService(this, metadata));
     }
 
     private <Q, P> void serve(NetServer port, CallType<Q, P> type, CallAcceptor<Q, P> service) {

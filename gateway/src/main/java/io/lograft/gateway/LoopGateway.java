@@ -70,6 +70,7 @@ final class LoopGateway {
     private final TopicDirectory topics;
     private final OffsetLookup offsets;
     private final SequencedBatches sequenced;
+    private final CheckedSender checked;
     private final ClientCounters counters = new ClientCounters();
     private final PieceReader reader;
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
@@ -88,6 +89,7 @@ final class LoopGateway {
         this.topics = new TopicDirectory(metadata, loop);
         this.offsets = new OffsetLookup(net, loop, metadata, BACKOFF, rng, WaitListener.NONE);
         this.sequenced = new SequencedBatches(net, loop, metadata, BACKOFF, rng);
+        this.checked = new CheckedSender(sequenced, loop);
         sequenced.start();
     }
 
@@ -115,6 +117,19 @@ final class LoopGateway {
     /** For batches whose sequences their caller counts. */
     SequencedBatches sequenced() {
         return sequenced;
+    }
+
+    /** For records with message IDs. */
+    CheckedSender checked() {
+        return checked;
+    }
+
+    Rng rng() {
+        return rng;
+    }
+
+    Net net() {
+        return net;
     }
 
     /** For records whose callers have no producer of their own: they share batches. */

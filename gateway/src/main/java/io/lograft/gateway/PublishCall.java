@@ -3,6 +3,7 @@ package io.lograft.gateway;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Peer;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
@@ -22,9 +23,14 @@ import java.util.List;
 final class PublishCall implements TopicDirectory.Found {
     private static final long RESERVE_BACKOFF_MS = 50;
 
+    /** A batch that times out gives a better reason than the call's own timer. */
+    private static final long CHECKED_GRACE_MS = 200;
+
+    /** What a publish needs of its node. */
+    record Node(SchemaCheck schemas, StateReservations reservations, NodeMetadata metadata) {}
+
     private final Gateway gateway;
-    private final SchemaCheck schemas;
-    private final StateReservations reservations;
+    private final Node node;
     private final Peer caller;
     private final LoopGateway here;
     private final CallReply<PublishResponse> reply;
@@ -40,15 +46,13 @@ final class PublishCall implements TopicDirectory.Found {
 
     PublishCall(
             Gateway gateway,
-            SchemaCheck schemas,
-            StateReservations reservations,
+            Node node,
             Peer caller,
             LoopGateway here,
             PublishRequest request,
             CallReply<PublishResponse> reply) {
         this.gateway = gateway;
-        this.schemas = schemas;
-        this.reservations = reservations;
+        this.node = node;
         this.caller = caller;
         this.here = here;
         this.request = request;
@@ -86,8 +90,34 @@ final class PublishCall implements TopicDirectory.Found {
 
     @Override
     public void onTopic(TopicView topic) {
+        LoopFutures.finish(
+                here.loop(),
+                SchemaFraming.frame(request.getRecordsList(), node.metadata(), here.loop()),
+                records -> {
+                    if (records != request.getRecordsList()) {
+                        request = request.toBuilder()
+                                .clearRecords()
+                                .addAllRecords(records)
+                                .build();
+                    }
+                    publish(topic);
+                },
+                statuses::failRest);
+    }
+
+    private void publish(TopicView topic) {
         if (request.hasProducer()) {
             publishSequenced(topic);
+        } else if (CheckedPublish.isNeeded(request.getRecordsList())) {
+            deadline.cancel();
+            deadline = here.loop().schedule(leftMs() + CHECKED_GRACE_MS, this::expire);
+            CheckedPublish checked = new CheckedPublish(
+                    here, topic, statuses, here.loop().clock().monotonicMs() + leftMs());
+            LoopFutures.finish(
+                    here.loop(),
+                    checked.prepare(request.getRecordsList(), node.metadata()),
+                    ready -> checked.send(),
+                    statuses::failRest);
         } else {
             new RecordSender(here.shared(), topic, here.loop().clock()).send(request.getRecordsList(), statuses);
             // The leader refuses a whole batch for one record, and that must not fail another caller.
@@ -125,7 +155,7 @@ final class PublishCall implements TopicDirectory.Found {
     }
 
     private void reserve(TopicView topic, StateReservation reservation) {
-        reservations.reserve(caller, reservation, here.loop(), refusal -> {
+        node.reservations().reserve(caller, reservation, here.loop(), refusal -> {
             ErrorCode code = Failures.code(refusal);
             if (code == ErrorCode.NONE) {
                 write(topic);
@@ -149,7 +179,7 @@ final class PublishCall implements TopicDirectory.Found {
             send(topic, batches);
             return;
         }
-        BatchScreening.firstInvalid(batches, topic, schemas, here.loop()).whenComplete((invalid, failed) -> {
+        BatchScreening.firstInvalid(batches, topic, node.schemas(), here.loop()).whenComplete((invalid, failed) -> {
             if (failed != null) {
                 statuses.failRest(Failures.of(failed));
             } else if (invalid.isPresent()) {
@@ -231,7 +261,7 @@ final class PublishCall implements TopicDirectory.Found {
                         + "; it may be in the log, or may still be written; "
                         + (request.hasProducer()
                                 ? "repeat the same request"
-                                : "to repeat it can double it, unless it is published with a producer")));
+                                : "to repeat it can double it, unless it has a message_id")));
     }
 
     private void release() {

@@ -11,12 +11,10 @@ import io.lograft.proto.v1.PublishResponse;
 /** Accepts publishes. Thread-safe. */
 final class PublishService implements CallAcceptor<PublishRequest, PublishResponse> {
     private final Gateway gateway;
-    private final SchemaCheck schemas;
-    private final StateReservations reservations;
+    private final PublishCall.Node node;
 
-    PublishService(Gateway gateway, SchemaCheck schemas, StateReservations reservations) {
-        this.reservations = reservations;
-        this.schemas = schemas;
+    PublishService(Gateway gateway, PublishCall.Node node) {
+        this.node = node;
         this.gateway = gateway;
     }
 
@@ -27,7 +25,7 @@ final class PublishService implements CallAcceptor<PublishRequest, PublishRespon
             reply.fail(ErrorCode.INVALID_REQUEST, malformed);
             return;
         }
-        new PublishCall(gateway, schemas, reservations, peer, gateway.of(loop, peer), request, reply).start();
+        new PublishCall(gateway, node, peer, gateway.of(loop, peer), request, reply).start();
     }
 
     private static String malformed(PublishRequest request) {
@@ -36,6 +34,9 @@ final class PublishService implements CallAcceptor<PublishRequest, PublishRespon
             return timeout;
         }
         if (request.hasProducer()) {
+            if (CheckedPublish.isNeeded(request.getRecordsList())) {
+                return CheckedPublish.notWith("a producer");
+            }
             String problem = SequencedPlan.malformed(request.getProducer());
             if (problem != null) {
                 return "producer is not a state that OpenProducer or Publish returned: " + problem

@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.TopicView;
@@ -13,6 +14,7 @@ import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * One caller's stream of records, with an idempotent producer of its own unless it is one of the {@link SmallStreams}.
@@ -23,7 +25,15 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
     private static final long WAITING_BYTES = 2 << 20;
     private static final int WAITING_REQUESTS = 1_000;
 
+    /** What takes a request's records to their leaders. */
+    private enum Route {
+        OWN_PRODUCER,
+        SHARED_PRODUCER,
+        CHECKED
+    }
+
     private final Gateway gateway;
+    private final NodeMetadata metadata;
     private final LoopGateway here;
     private final Link<PublishStreamResponse> link;
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
@@ -36,7 +46,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
     /** Undecided requests that a producer has. They are all in the same one, which keeps their order. */
     private int sentRequests;
 
-    private boolean sharing;
+    private Route route = Route.OWN_PRODUCER;
     private String topic = "";
     private long waitingBytes;
     private int lookups;
@@ -49,7 +59,8 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
 
     private boolean ended;
 
-    PublishStream(Gateway gateway, LoopGateway here, Link<PublishStreamResponse> link) {
+    PublishStream(Gateway gateway, NodeMetadata metadata, LoopGateway here, Link<PublishStreamResponse> link) {
+        this.metadata = metadata;
         this.gateway = gateway;
         this.here = here;
         this.link = link;
@@ -159,19 +170,27 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
     private void sendInOrder() {
         while (!unsent.isEmpty()) {
             Pending next = unsent.element();
+            if (!next.prepared) {
+                return;
+            }
+            if (next.decided) {
+                unsent.remove();
+                continue;
+            }
             if (ended) {
                 unsent.remove();
                 next.statuses.failRest(new LograftException(ErrorCode.SHUTTING_DOWN, "the stream has ended"));
                 continue;
             }
-            alone = alone || !SmallStreams.mayShare(next.records, next.found, waitingBytes);
+            alone = alone || next.checked != null || !SmallStreams.mayShare(next.records, next.found, waitingBytes);
             boolean share = !alone
-                    && (sentRequests == 0 || sharing)
+                    && (sentRequests == 0 || route == Route.SHARED_PRODUCER)
                     && !here.smallStreams().isLate();
-            if (sentRequests > 0 && share != sharing) {
+            Route wanted = next.checked != null ? Route.CHECKED : share ? Route.SHARED_PRODUCER : Route.OWN_PRODUCER;
+            if (sentRequests > 0 && wanted != route) {
                 return;
             }
-            sharing = share;
+            route = wanted;
             unsent.remove().send();
         }
     }
@@ -190,6 +209,8 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         private final long arrivedNs = here.loop().clock().monotonicNs();
         private List<PublishRecord> records;
         private TopicView found;
+        private CheckedPublish checked;
+        private boolean prepared;
         private boolean sent;
         private boolean decided;
 
@@ -225,6 +246,29 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
             lookups--;
             found = view;
             unsent.add(this);
+            LoopFutures.finish(
+                    here.loop(),
+                    SchemaFraming.frame(records, metadata, here.loop()).thenCompose(this::prepare),
+                    ready -> onPrepared(),
+                    why -> {
+                        statuses.failRest(why);
+                        onPrepared();
+                    });
+            gateReading();
+        }
+
+        private CompletableFuture<Void> prepare(List<PublishRecord> framed) {
+            records = framed;
+            if (!CheckedPublish.isNeeded(framed)) {
+                return LoopFutures.done();
+            }
+            checked = new CheckedPublish(
+                    here, found, statuses, here.loop().clock().monotonicMs() + GatewayLimits.TIMEOUT_MAX_MS);
+            return checked.prepare(framed, metadata);
+        }
+
+        private void onPrepared() {
+            prepared = true;
             sendInOrder();
             gateReading();
         }
@@ -232,7 +276,9 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         private void send() {
             sent = true;
             sentRequests++;
-            if (sharing) {
+            if (checked != null) {
+                checked.send();
+            } else if (route == Route.SHARED_PRODUCER) {
                 here.smallStreams().send(records, found, statuses);
             } else {
                 new RecordSender(producer(), found, here.loop().clock()).send(records, statuses);
@@ -252,7 +298,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
             if (sent) {
                 sentRequests--;
             }
-            if (sent && sharing) {
+            if (sent && route == Route.SHARED_PRODUCER) {
                 here.smallStreams().onDecided(statuses);
             }
             waitingBytes -= chargedBytes;

@@ -5,12 +5,17 @@ import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.LoopFutures;
 import io.lograft.base.Peer;
 import io.lograft.base.Timer;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.Failures;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.proto.v1.PublishRecord;
 import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
+import io.lograft.proto.v1.TopicRecords;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,12 +24,39 @@ import org.jspecify.annotations.NullMarked;
 final class PublishTransactionService implements CallAcceptor<PublishTransactionRequest, PublishTransactionResponse> {
     private final Gateway gateway;
 
-    PublishTransactionService(Gateway gateway) {
+    private final NodeMetadata metadata;
+
+    PublishTransactionService(Gateway gateway, NodeMetadata metadata) {
+        this.metadata = metadata;
         this.gateway = gateway;
     }
 
     @Override
     public void accept(
+            PublishTransactionRequest request, Peer peer, EventLoop loop, CallReply<PublishTransactionResponse> reply) {
+        if (request.getPublishList().stream()
+                .flatMap(each -> each.getRecordsList().stream())
+                .noneMatch(SchemaFraming::namesSchema)) {
+            run(request, peer, loop, reply);
+            return;
+        }
+        LoopFutures.finish(
+                loop,
+                gateway.admit(request.getSerializedSize(), () -> metadata.read(loop, image -> framed(request, image))),
+                framed -> run(framed, peer, loop, reply),
+                why -> reply.fail(why.code(), why.getMessage()));
+    }
+
+    private static PublishTransactionRequest framed(PublishTransactionRequest request, ClusterImage image) {
+        PublishTransactionRequest.Builder framed = request.toBuilder();
+        for (TopicRecords.Builder each : framed.getPublishBuilderList()) {
+            List<PublishRecord> records = SchemaFraming.frame(each.getRecordsList(), image);
+            each.clearRecords().addAllRecords(records);
+        }
+        return framed.build();
+    }
+
+    private void run(
             PublishTransactionRequest request, Peer peer, EventLoop loop, CallReply<PublishTransactionResponse> reply) {
         TransactionPlan plan;
         try {

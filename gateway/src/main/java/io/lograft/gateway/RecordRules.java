@@ -42,10 +42,7 @@ final class RecordRules {
         }
         int partitions = topic.partitions().size();
         if (record.hasPartition() && (record.getPartition() < 0 || record.getPartition() >= partitions)) {
-            return new LograftException(
-                    ErrorCode.UNKNOWN_PARTITION,
-                    "topic '" + topic.name() + "' has no partition " + Integer.toUnsignedString(record.getPartition())
-                            + ", its partitions are 0 to " + (partitions - 1) + "; choose one of them, or none");
+            return unknownPartition(topic, record.getPartition());
         }
         long bytes = BatchBuilder.upperBoundBytes(outgoing.key(), outgoing.value(), outgoing.headers());
         if (bytes > batchBytesMax(topic)) {
@@ -82,6 +79,14 @@ final class RecordRules {
             delay = header.key().equals(DeliveryDelay.HEADER) ? header.value() : delay;
         }
         return delay == null ? null : DeliveryDelay.problem(ByteBuffer.wrap(delay), retentionMs);
+    }
+
+    static LograftException unknownPartition(TopicView topic, int unsignedIndex) {
+        return new LograftException(
+                ErrorCode.UNKNOWN_PARTITION,
+                "topic '" + topic.name() + "' has no partition " + Integer.toUnsignedString(unsignedIndex)
+                        + ", its partitions are 0 to " + (topic.partitions().size() - 1)
+                        + "; choose one of them, or none");
     }
 
     private static LograftException refused(String why) {

@@ -5,6 +5,7 @@ import io.lograft.base.LograftException;
 import io.lograft.proto.v1.PublishStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ final class Statuses {
     private final boolean[] decided;
     private final Consumer<Statuses> answer;
     private final Runnable release;
+    private final BitSet duplicates = new BitSet(0);
+    private final Map<Integer, Long> actualOffsets = new HashMap<>();
     private int undecided;
     private boolean answered;
 
@@ -48,6 +51,20 @@ final class Statuses {
 
     void chosen(int record, int partition) {
         partitions[record] = partition;
+    }
+
+    int partitionOf(int record) {
+        return partitions[record];
+    }
+
+    /** Before {@link #written}. */
+    void duplicate(int record) {
+        duplicates.set(record);
+    }
+
+    /** Before {@link #failed}. */
+    void conflicted(int record, long actualOffset) {
+        actualOffsets.put(record, actualOffset);
     }
 
     /** @param offset -1 if it is only known that the record is there */
@@ -125,10 +142,13 @@ final class Statuses {
                     PublishStatus.newBuilder().setPartition(partitions[record]).setOffset(-1);
             LograftException failure = failures[record];
             if (failure == null) {
-                status.setOffset(offsets[record]);
+                status.setOffset(offsets[record]).setDuplicate(duplicates.get(record));
             } else {
                 Integer first = told.putIfAbsent(failure.getMessage(), record);
                 status.setError(Errors.of(failure.code(), first == null ? failure.getMessage() : "as record " + first));
+                if (actualOffsets.containsKey(record)) {
+                    status.setActualOffset(actualOffsets.get(record));
+                }
             }
             messages.add(status.build());
         }

@@ -67,6 +67,9 @@ final class TransactionPlan {
         Map<String, ProducerTopic> remaining = new HashMap<>();
         state.getTopicsList().forEach(topic -> remaining.put(topic.getTopic(), topic));
         for (TopicRecords each : request.getPublishList()) {
+            if (CheckedPublish.isNeeded(each.getRecordsList())) {
+                throw invalid(CheckedPublish.notWith("a transaction"));
+            }
             ProducerTopic topic = remaining.remove(each.getTopic());
             if (topic == null) {
                 throw invalid(

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 public final class WholeFailures {
     private static final int TEXTS_MAX = 3;
 
-    /** The code of a failed condition. */
-    private static final int CONFLICT = 76;
-
     private WholeFailures() {}
 
     /** Whether a second attempt could write the request's records again. */
     public static boolean wouldDuplicate(Object request) {
-        return request instanceof PublishRequest publish && !publish.hasProducer();
+        return request instanceof PublishRequest publish
+                && !publish.hasProducer()
+                && publish.getRecordsList().stream()
+                        .anyMatch(record -> record.getMessageId().isEmpty());
     }
 
     /**
@@ -62,7 +62,7 @@ public final class WholeFailures {
         boolean retriable = true;
         for (int record = 0; record < statuses.size(); record++) {
             Error error = statuses.get(record).getError();
-            if (error.getCodeValue() == CONFLICT) {
+            if (Failures.code(error) == ErrorCode.CONFLICT) {
                 return null;
             }
             if (statuses.get(record).hasError()) {

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.Address;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.TopicId;
@@ -15,6 +16,7 @@ import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.partition.ProduceCheck;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.RequestListener;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.v1.Error;
@@ -43,6 +45,8 @@ import java.util.Set;
 
 /** One node: the node port as gateways use it, kept in memory, and a real gateway on its client port. */
 final class FakeNode implements RequestListener {
+    static final NodeMetadata NO_METADATA = new NodeMetadata(() -> ClusterImage.EMPTY, EventLoop::execute);
+
     private static final int PUSH_BYTES = 128 << 10;
 
     final int id;
@@ -99,7 +103,8 @@ final class FakeNode implements RequestListener {
                         .setProducerId(bench.nextProducerId())
                         .build()),
                 (topic, batch, on, then) -> then.accept(ProduceCheck.ACCEPTED),
-                (peer, reservation, on, then) -> then.accept(bench.reserve()));
+                (peer, reservation, on, then) -> then.accept(bench.reserve()),
+                NO_METADATA);
         outside.start();
     }
 

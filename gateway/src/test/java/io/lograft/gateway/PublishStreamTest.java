@@ -141,7 +141,10 @@ class PublishStreamTest {
         bench.swallowsAnswers = true;
         node.loop.execute(() -> {
             var stream = new PublishStream(
-                    node.gateway, node.gateway.of(node.loop, new Peer("caller:1", "anonymous")), answers);
+                    node.gateway,
+                    FakeNode.NO_METADATA,
+                    node.gateway.of(node.loop, new Peer("caller:1", "anonymous")),
+                    answers);
             stream.onMessage(request("flights", "a"));
             stream.drain();
             stream.onMessage(request("flights", "late"));

@@ -170,6 +170,10 @@ import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
 import io.lograft.proto.v1.PullRequest;
 import io.lograft.proto.v1.PullResponse;
+import io.lograft.proto.v1.ReadKeyRequest;
+import io.lograft.proto.v1.ReadKeyResponse;
+import io.lograft.proto.v1.ReadPartitionKeyRequest;
+import io.lograft.proto.v1.ReadPartitionKeyResponse;
 import io.lograft.proto.v1.ReceiveRequest;
 import io.lograft.proto.v1.ReceiveResponse;
 import io.lograft.proto.v1.RegisterSchemaRequest;
@@ -199,6 +203,8 @@ public final class Rpc {
             new CallType<>("lograft.v1.BatchLogService/ListOffsets");
     public static final CallType<DeleteRecordsRequest, DeleteRecordsResponse> DELETE_RECORDS =
             new CallType<>("lograft.v1.BatchLogService/DeleteRecords");
+    public static final CallType<ReadPartitionKeyRequest, ReadPartitionKeyResponse> READ_PARTITION_KEY =
+            new CallType<>("lograft.v1.BatchLogService/ReadPartitionKey");
     public static final CallType<InitProducerRequest, InitProducerResponse> INIT_PRODUCER =
             new CallType<>("lograft.v1.BatchLogService/InitProducer");
 
@@ -257,6 +263,8 @@ public final class Rpc {
             new StreamType<>("lograft.v1.MessagingService/PublishStream");
     public static final StreamType<SubscribeRequest, SubscribeResponse> SUBSCRIBE =
             new StreamType<>("lograft.v1.MessagingService/Subscribe");
+    public static final CallType<ReadKeyRequest, ReadKeyResponse> READ_KEY =
+            new CallType<>("lograft.v1.MessagingService/ReadKey");
     public static final CallType<OpenProducerRequest, OpenProducerResponse> OPEN_PRODUCER =
             new CallType<>("lograft.v1.MessagingService/OpenProducer");
     public static final CallType<OpenTransactionalProducerRequest, OpenTransactionalProducerResponse>

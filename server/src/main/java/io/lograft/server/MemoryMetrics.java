@@ -3,7 +3,7 @@ package io.lograft.server;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.memory.ReceiveMemory;
-import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.metrics.Metric;
@@ -43,7 +43,7 @@ final class MemoryMetrics {
                 () -> ports.stream().mapToLong(GrpcServer::memoryRejections).sum());
     }
 
-    void bind(NodeStore store, DataPlane dataPlane, Gateway gateway) {
+    void bind(NodeStore store, NodeDataPlane dataPlane, Gateway gateway) {
         pool("tail_cache", store::tailCacheBytes, () -> options.get(ReplicationOptions.TAIL_CACHE));
         pool("producer_state", store::producerStateBytes, () -> options.get(LimitOptions.PRODUCER_STATE_BYTES_MAX));
         metrics.bind(Metric.PRODUCER_EVICTIONS, store::producerEvictions);
@@ -51,6 +51,7 @@ final class MemoryMetrics {
                 "transaction_state",
                 dataPlane.transactions()::stateBytes,
                 () -> options.get(TransactionOptions.STATE_BYTES_MAX));
+        pool("message_ids", dataPlane::messageIdBytes, () -> options.get(LimitOptions.MESSAGE_ID_BYTES_MAX));
         pool("group_state", dataPlane.groups()::stateBytes, () -> options.get(GroupOptions.STATE_BYTES_MAX));
         pool("gateway_published", gateway::publishedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
         pool("gateway_fetched", gateway::fetchedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));

@@ -16,12 +16,15 @@ import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.group.GroupDescription;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AppendChecks;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.InitProducerResponse;
+import io.lograft.proto.v1.ReadPartitionKeyResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -74,6 +77,12 @@ public final class PartitionApi {
                         response -> Error.getDefaultInstance(),
                         new DeleteRecordsService(dataPlane, hints)),
                 new Call<>(
+                        Rpc.READ_PARTITION_KEY,
+                        RequestKind.FETCH,
+                        request -> List.of(),
+                        ReadPartitionKeyResponse::getError,
+                        new ReadKeyService(dataPlane, chain.memory().responses())),
+                new Call<>(
                         Rpc.INIT_PRODUCER,
                         RequestKind.INIT_PRODUCER,
                         request -> Resource.cluster(),
@@ -84,6 +93,18 @@ public final class PartitionApi {
     /** A queue for one stream or connection; {@code onDrained} runs on the loop when it stops waiting for memory. */
     public ProduceQueue newProduceQueue(EventLoop loop, Runnable onDrained) {
         return new ProduceQueue(chain, dataPlane, hints, peers, produceCheck, loop, onDrained);
+    }
+
+    /** The reply for a batch that the checks {@linkplain CheckedReply#fit fit}. */
+    public ProduceReply checked(
+            TopicIdPartition id, int leaderEpoch, AppendChecks checks, EventLoop loop, CheckedReply.Target target) {
+        return new CheckedReply(
+                checks,
+                () -> Optional.ofNullable(view.image().topic(id.topicId()))
+                        .map(topic -> topic.partitions().size())
+                        .orElse(0),
+                then -> loop.run(() -> confirmLeaderEpoch(id, leaderEpoch, loop, then)),
+                target);
     }
 
     public ProduceCheck produceCheck() {
@@ -115,11 +136,11 @@ public final class PartitionApi {
         return lastEpoch >= 0
                 ? source
                 : new ConfirmedSubscription(
-                        source,
-                        offset,
-                        fetch.loop(),
-                        then -> barrier.confirm(
-                                fetch.loop(), current -> then.accept(current && hasLeaderEpoch(id, leaderEpoch))));
+                        source, offset, fetch.loop(), then -> confirmLeaderEpoch(id, leaderEpoch, fetch.loop(), then));
+    }
+
+    private void confirmLeaderEpoch(TopicIdPartition id, int leaderEpoch, EventLoop loop, Consumer<Boolean> then) {
+        barrier.confirm(loop, current -> then.accept(current && hasLeaderEpoch(id, leaderEpoch)));
     }
 
     private boolean hasLeaderEpoch(TopicIdPartition id, int leaderEpoch) {

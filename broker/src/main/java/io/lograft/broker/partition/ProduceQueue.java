@@ -15,6 +15,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.CheckedProduce;
 import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
@@ -273,6 +274,11 @@ public final class ProduceQueue {
         @Override
         public Optional<InvalidRecords> refusedRecords() {
             return verdict.refusedRecords();
+        }
+
+        @Override
+        public Optional<CheckedProduce> checked() {
+            return reply.checked();
         }
 
         @Override

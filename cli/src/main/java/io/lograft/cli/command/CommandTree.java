@@ -54,6 +54,7 @@ import io.lograft.cli.connect.PluginCommand;
 import io.lograft.cli.connect.PluginInstall;
 import io.lograft.cli.connect.PluginList;
 import io.lograft.cli.consume.Consume;
+import io.lograft.cli.consume.ReadKey;
 import io.lograft.cli.debug.DebugBundle;
 import io.lograft.cli.debug.DebugCommand;
 import io.lograft.cli.doctor.Doctor;
@@ -93,6 +94,7 @@ import io.lograft.cli.perf.PerfCommand;
 import io.lograft.cli.perf.PerfConsume;
 import io.lograft.cli.perf.PerfEndToEnd;
 import io.lograft.cli.perf.PerfProduce;
+import io.lograft.cli.produce.AppendKey;
 import io.lograft.cli.produce.Produce;
 import io.lograft.cli.queue.QueueCommand;
 import io.lograft.cli.queue.QueueDelete;
@@ -105,6 +107,7 @@ import io.lograft.cli.quota.QuotaDelete;
 import io.lograft.cli.quota.QuotaList;
 import io.lograft.cli.quota.QuotaSet;
 import io.lograft.cli.reassign.TopicReassign;
+import io.lograft.cli.records.KeyCommand;
 import io.lograft.cli.schema.SchemaCheck;
 import io.lograft.cli.schema.SchemaCommand;
 import io.lograft.cli.schema.SchemaConfig;
@@ -208,6 +211,7 @@ public final class CommandTree {
                         "topic",
                         "produce",
                         "consume",
+                        "key",
                         "schema",
                         "group",
                         "queue",
@@ -255,6 +259,7 @@ public final class CommandTree {
             case "topic config", "config" -> List.of("get", "set", "delete");
             case "queue" -> List.of("list", "describe", "config", "reset", "redrive", "delete");
             case "group" -> List.of("list", "describe", "lag", "diagnose", "reset", "delete", "delete-offsets");
+            case "key" -> List.of("read", "append");
             case "transaction" -> List.of("list", "describe", "abort");
             case "connect" ->
                 List.of(
@@ -316,6 +321,9 @@ public final class CommandTree {
             case "topic config delete" -> new TopicConfigDelete();
             case "produce" -> new Produce();
             case "consume" -> new Consume();
+            case "key" -> new KeyCommand();
+            case "key read" -> new ReadKey();
+            case "key append" -> new AppendKey();
             case "queue" -> new QueueCommand();
             case "queue list" -> new QueueList();
             case "queue describe" -> new QueueDescribe();

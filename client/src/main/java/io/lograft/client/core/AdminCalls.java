@@ -16,9 +16,11 @@ import io.lograft.proto.v1.DescribeTopicsRequest;
 import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.Error;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -35,6 +37,16 @@ public final class AdminCalls {
 
     /** One node's certificate may be bad, so a call tries others. */
     private static final int REJECTIONS_MAX = 5;
+
+    /** The statuses that every node would end the call with. */
+    private static final Set<ErrorCode> REFUSALS = EnumSet.of(
+            ErrorCode.UNSUPPORTED_VERSION,
+            ErrorCode.NOT_ALLOWED,
+            ErrorCode.INVALID_REQUEST,
+            ErrorCode.INVALID_TOPIC,
+            ErrorCode.UNKNOWN_TOPIC,
+            ErrorCode.UNKNOWN_PARTITION,
+            ErrorCode.BATCH_TOO_LARGE);
 
     /**
      * An answer.
@@ -266,9 +278,7 @@ public final class AdminCalls {
             attemptTimeout.onFailure(cause.code());
 
             boolean rejected = cause.code() == ErrorCode.UNAUTHENTICATED;
-            if (cause.code() == ErrorCode.UNSUPPORTED_VERSION
-                    || cause.code() == ErrorCode.NOT_ALLOWED
-                    || (rejected && ++rejections == REJECTIONS_MAX)) {
+            if (REFUSALS.contains(cause.code()) || (rejected && ++rejections == REJECTIONS_MAX)) {
                 result.completeExceptionally(Failures.of(cause));
                 return;
             }

@@ -16,6 +16,8 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Acks;
+import io.lograft.proto.v1.AppendChecks;
+import io.lograft.proto.v1.AppendVerdict;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,6 +41,14 @@ public final class SequencedBatches implements MetadataListener {
     public interface Outcome {
         /** It is durable on the in-sync replicas, by this attempt or an earlier one. */
         void onWritten(long baseOffset);
+
+        /** What the leader checks before it appends. Its message IDs make a repeat harmless, so such a batch has no producer. */
+        default Optional<AppendChecks> checks() {
+            return Optional.empty();
+        }
+
+        /** Precedes {@link #onWritten} for a batch with checks. */
+        default void onVerdict(AppendVerdict verdict) {}
 
         /** {@link ErrorCode#UNKNOWN_OUTCOME} if nobody can tell whether it is in the log. */
         void onFailed(LograftException why);
@@ -188,16 +199,18 @@ public final class SequencedBatches implements MetadataListener {
         sending.leaderEpoch = leaderEpoch;
         sending.giveUpMs = nowMs + leftMs + ANSWER_SLACK_MS;
         sent.put(correlationId, sending);
+        PartitionBatch.Builder batch = PartitionBatch.newBuilder()
+                .setTopicId(ByteString.copyFrom(sending.id.topicId().toBytes()))
+                .setPartition(sending.id.partition())
+                .setLeaderEpoch(leaderEpoch)
+                .setBatch(UnsafeByteOperations.unsafeWrap(sending.batch));
+        sending.outcome.checks().ifPresent(batch::setChecks);
         leader.link.send(ProduceRequest.newBuilder()
                 .setCorrelationId(correlationId)
                 .setAcks(Acks.ACKS_ALL)
                 .setTransactionalId(sending.transactionalId)
                 .setTimeoutMs((int) leftMs)
-                .addBatches(PartitionBatch.newBuilder()
-                        .setTopicId(ByteString.copyFrom(sending.id.topicId().toBytes()))
-                        .setPartition(sending.id.partition())
-                        .setLeaderEpoch(leaderEpoch)
-                        .setBatch(UnsafeByteOperations.unsafeWrap(sending.batch)))
+                .addBatches(batch)
                 .build());
     }
 
@@ -210,6 +223,9 @@ public final class SequencedBatches implements MetadataListener {
         ErrorCode code = Failures.code(result.getError());
         if (code == ErrorCode.NONE) {
             done(sending);
+            if (result.hasVerdict()) {
+                sending.outcome.onVerdict(result.getVerdict());
+            }
             sending.outcome.onWritten(result.getBaseOffset());
             return;
         }
@@ -222,8 +238,10 @@ public final class SequencedBatches implements MetadataListener {
         boolean notYetKnown = code == ErrorCode.UNKNOWN_TOPIC || code == ErrorCode.UNKNOWN_PARTITION;
         if (!code.retriable() && !(notYetKnown && after != null)) {
             LograftException refusal = Failures.of(result.getError());
-            boolean unknown =
-                    sending.uncertain && (code == ErrorCode.OUT_OF_ORDER_SEQUENCE || code == ErrorCode.NOT_ALLOWED);
+            boolean unknown = sending.uncertain
+                    && (code == ErrorCode.OUT_OF_ORDER_SEQUENCE
+                            || code == ErrorCode.NOT_ALLOWED
+                            || sending.outcome.checks().isPresent());
             fail(sending, unknown ? Failures.unknownAfter(sending.name, refusal) : refusal);
             return;
         }

@@ -150,7 +150,7 @@ public final class GrpcStatus {
                     UNKNOWN_SCHEMA_VERSION,
                     UNKNOWN_SCHEMA -> Status.Code.NOT_FOUND;
             case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
-            case TOPIC_EXISTS, USER_EXISTS -> Status.Code.ALREADY_EXISTS;
+            case TOPIC_EXISTS, USER_EXISTS, MESSAGE_ID_REUSED -> Status.Code.ALREADY_EXISTS;
             case NOT_ALLOWED -> Status.Code.PERMISSION_DENIED;
             case THROTTLED, DISK_FULL -> Status.Code.RESOURCE_EXHAUSTED;
             case TIMED_OUT, UNKNOWN_OUTCOME -> Status.Code.DEADLINE_EXCEEDED;

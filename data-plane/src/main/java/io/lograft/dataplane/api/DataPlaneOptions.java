@@ -15,6 +15,7 @@ package io.lograft.dataplane.api;
  * @param admissionBytes bytes of produces that may wait for logs to become writable, for one loop
  * @param catchUpBytesPerSecond rate at which followers outside the ISR and behind the tail cache gain on their leader, for one link and loop
  * @param boundsDelayMs for how long a moved high watermark waits for data to ride on
+ * @param indexes the memory for message IDs and key indexes
  */
 public record DataPlaneOptions(
         int brokerId,
@@ -26,13 +27,15 @@ public record DataPlaneOptions(
         int pushMessageBytes,
         long admissionBytes,
         long catchUpBytesPerSecond,
-        long boundsDelayMs) {
+        long boundsDelayMs,
+        IndexLimits indexes) {
 
     private static final int HEAP_PER_WINDOW_BYTE = 128;
 
     /** The defaults for a node. */
     public static DataPlaneOptions of(int brokerId) {
-        return new DataPlaneOptions(brokerId, 10_000, 2_000, 100, 1_000, 8 << 20, 1 << 20, 32 << 20, 64 << 20, 2);
+        return new DataPlaneOptions(
+                brokerId, 10_000, 2_000, 100, 1_000, 8 << 20, 1 << 20, 32 << 20, 64 << 20, 2, IndexLimits.of(16 << 20));
     }
 
     /** With {@code replica.lag.time.max.ms} and {@code replica.slow.time.ms} as given. */
@@ -47,7 +50,8 @@ public record DataPlaneOptions(
                 pushMessageBytes,
                 admissionBytes,
                 catchUpBytesPerSecond,
-                boundsDelayMs);
+                boundsDelayMs,
+                indexes);
     }
 
     /** With a window for each follower that grows with the node, so that it limits a fast partition no more than on a small node. */
@@ -63,7 +67,8 @@ public record DataPlaneOptions(
                 pushMessageBytes,
                 admissionBytes,
                 catchUpBytesPerSecond,
-                boundsDelayMs);
+                boundsDelayMs,
+                indexes);
     }
 
     /** With the session timeout that the controller told. */
@@ -78,6 +83,22 @@ public record DataPlaneOptions(
                 pushMessageBytes,
                 admissionBytes,
                 catchUpBytesPerSecond,
-                boundsDelayMs);
+                boundsDelayMs,
+                indexes);
+    }
+
+    public DataPlaneOptions withMessageIdBytesMax(long bytes) {
+        return new DataPlaneOptions(
+                brokerId,
+                replicaLagTimeMaxMs,
+                silentFollowerMs,
+                slowFollowerMs,
+                controllerSessionTimeoutMs,
+                pushWindowBytes,
+                pushMessageBytes,
+                admissionBytes,
+                catchUpBytesPerSecond,
+                boundsDelayMs,
+                IndexLimits.of(bytes));
     }
 }

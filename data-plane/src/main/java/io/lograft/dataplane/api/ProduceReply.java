@@ -29,6 +29,11 @@ public interface ProduceReply {
         return Optional.empty();
     }
 
+    /** Empty for an ordinary batch. */
+    default Optional<CheckedProduce> checked() {
+        return Optional.empty();
+    }
+
     /** Before the outcome: the batch has been checked and converted, and holds this many bytes from now on. */
     default void onValidated(int storedBytes) {}
 

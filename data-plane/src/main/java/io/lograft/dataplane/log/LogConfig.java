@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param flushMessages with {@code flushAsync}, a sync starts at this many unsynced records
  * @param flushMs with {@code flushAsync}, a sync starts within this time
  * @param tiering the settings for tiered storage
+ * @param indexing the settings for message IDs and the key index
  */
 public record LogConfig(
         int segmentBytes,
@@ -37,7 +38,8 @@ public record LogConfig(
         int compressionLevel,
         long flushMessages,
         long flushMs,
-        Tiering tiering) {
+        Tiering tiering,
+        Indexing indexing) {
     /** Without tiered storage. */
     public LogConfig(
             int segmentBytes,
@@ -69,7 +71,8 @@ public record LogConfig(
                 compressionLevel,
                 flushMessages,
                 flushMs,
-                Tiering.OFF);
+                Tiering.OFF,
+                Indexing.DEFAULT);
     }
 
     /**

@@ -27,4 +27,9 @@ public interface ProducerStates {
     List<ActiveProducer> describe(int countMax);
 
     int openTransactions();
+
+    /** The first offset from this one on that may have a message ID of that second or a later one; {@link Long#MAX_VALUE} if none. */
+    default long nextMessageId(long offset, long firstLiveSecond) {
+        return Long.MAX_VALUE;
+    }
 }

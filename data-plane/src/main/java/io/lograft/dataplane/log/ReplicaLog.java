@@ -40,6 +40,11 @@ public interface ReplicaLog {
         return Optional.empty();
     }
 
+    /** Empty if this kind of log has no directory. */
+    default Optional<DerivedFiles> derivedFiles() {
+        return Optional.empty();
+    }
+
     /** The start offset that survives a power cut. It follows {@link #logStartOffset} with the next sync of the checkpoint. */
     long durableStartOffset();
 

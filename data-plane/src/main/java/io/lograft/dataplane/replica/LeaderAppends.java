@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.CheckedProduce;
 import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
@@ -25,11 +26,12 @@ import java.util.function.LongConsumer;
  * here would learn so only at its deadline. One timer serves all of that, and only while something waits. Owned by the
  * partition's loop.
  */
-final class LeaderAppends {
+final class LeaderAppends implements CheckedAppend.Leader {
     private static final long MARKER_TIMEOUT_MS = 5_000;
 
     private final ReplicaContext context;
     private final ReplicaLog log;
+    private final IndexTasks tasks;
     private final int leaderEpoch;
     private final PartitionGauges gauges;
     private final LongConsumer onAppended;
@@ -52,13 +54,14 @@ final class LeaderAppends {
      */
     LeaderAppends(
             ReplicaContext context,
-            ReplicaLog log,
+            IndexTasks tasks,
             int leaderEpoch,
             long highWatermark,
             PartitionGauges gauges,
             LongConsumer onAppended) {
         this.context = context;
-        this.log = log;
+        this.tasks = tasks;
+        this.log = tasks.log;
         this.leaderEpoch = leaderEpoch;
         this.highWatermark = highWatermark;
         this.gauges = gauges;
@@ -251,10 +254,21 @@ final class LeaderAppends {
     }
 
     private void append(PendingProduce produce) {
-        append(produce, asLeader);
+        CheckedProduce checked = produce.reply().checked().orElse(null);
+        if (checked == null) {
+            append(produce, asLeader);
+        } else {
+            new CheckedAppend(tasks, this, produce, checked).start();
+        }
     }
 
-    private void append(PendingProduce produce, Function<ByteBuffer, AppendResult> write) {
+    @Override
+    public int epoch() {
+        return leaderEpoch;
+    }
+
+    @Override
+    public void append(PendingProduce produce, Function<ByteBuffer, AppendResult> write) {
         long oldEnd = log.endOffset();
         int bytes = produce.batch().remaining();
         AppendResult result = write.apply(produce.batch());
@@ -269,7 +283,8 @@ final class LeaderAppends {
         repeats.check(produce, result);
     }
 
-    private void conclude(PendingProduce produce, AppendResult result) {
+    @Override
+    public void conclude(PendingProduce produce, AppendResult result) {
         if (result.error() == ErrorCode.NONE) {
             await(produce, result);
         } else {

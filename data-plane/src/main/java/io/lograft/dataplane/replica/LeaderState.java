@@ -4,16 +4,19 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.DeleteReply;
+import io.lograft.dataplane.api.KeyReply;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
+import io.lograft.dataplane.index.ReplicaIndexes;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.tier.v1.SpanningTransaction;
+import io.lograft.proto.v1.ReadKeyRequest;
 import java.nio.ByteBuffer;
 
 /**
@@ -27,6 +30,8 @@ final class LeaderState implements ReplicaExtension.Leader {
     private final int leaderEpoch;
     private final long epochStart;
     private final HighWatermark highWatermark;
+    private final ReplicaIndexes indexes;
+    private final IndexTasks tasks;
     private final LeaderAppends appends;
     private final LeaderFollowers followers;
     private final ReplicaReads reads;
@@ -39,6 +44,7 @@ final class LeaderState implements ReplicaExtension.Leader {
     LeaderState(
             ReplicaContext context,
             ReplicaLog log,
+            ReplicaIndexes indexes,
             PartitionState state,
             PartitionGauges gauges,
             ReplicaListener listener) {
@@ -51,12 +57,15 @@ final class LeaderState implements ReplicaExtension.Leader {
         this.highWatermark = new HighWatermark(Bounds.knownHighWatermark(log));
         this.followers = new LeaderFollowers(context, log, state, epochStart, highWatermark, gauges, this::advance);
         this.deletions = new PendingDeletions(context, log, followers);
-        this.appends = new LeaderAppends(context, log, leaderEpoch, highWatermark.offset(), gauges, this::onAppended);
+        this.indexes = indexes;
+        this.tasks = new IndexTasks(context.loop(), log, indexes);
+        this.appends = new LeaderAppends(context, tasks, leaderEpoch, highWatermark.offset(), gauges, this::onAppended);
         this.reads = new ReplicaReads(context, log, leaderEpoch, epochStart, highWatermark.offset(), gauges);
         this.mirror = new MirrorLeader(context, log, this, appends, state);
     }
 
     void start() {
+        indexes.setLeading(true);
         followers.start();
         advance();
         mirror.start();
@@ -95,7 +104,7 @@ final class LeaderState implements ReplicaExtension.Leader {
     }
 
     boolean hasUnacknowledged() {
-        return appends.hasUnacknowledged();
+        return appends.hasUnacknowledged() || !tasks.isEmpty();
     }
 
     /** The same leader epoch, another ISR or other settings. */
@@ -200,6 +209,22 @@ final class LeaderState implements ReplicaExtension.Leader {
                     reply.onOffset(end.endOffset(), -1, end.epoch());
                 }
             }
+        }
+    }
+
+    void readKey(int requestedEpoch, ReadKeyRequest query, KeyReply reply) {
+        if (requestedEpoch != leaderEpoch) {
+            reply.onError(
+                    LeaderEpochs.mismatch(requestedEpoch, leaderEpoch),
+                    LeaderEpochs.message(requestedEpoch, leaderEpoch));
+        } else if (context.mayBeFenced()) {
+            reply.onError(
+                    ErrorCode.NOT_LEADER,
+                    "this leader has lost the controller, and another may have been elected; retry");
+        } else if (!isReady()) {
+            reply.onError(ErrorCode.NOT_READY, "the new leader does not know yet which records are committed; retry");
+        } else {
+            new KeyRead(tasks, query, reply).start();
         }
     }
 
@@ -314,6 +339,8 @@ final class LeaderState implements ReplicaExtension.Leader {
         closed = true;
         mirror.close();
         followers.close();
+        indexes.setLeading(false);
+        tasks.failAll(code, message);
         appends.failAll(code, message);
         reads.endAll(code, message);
         deletions.failAll(code, message);
@@ -337,6 +364,7 @@ final class LeaderState implements ReplicaExtension.Leader {
         followers.onBounds();
         appends.onHighWatermark(offset);
         reads.onHighWatermark(offset);
+        indexes.catchUp();
         listener.onHighWatermark();
     }
 

@@ -9,15 +9,18 @@ import io.lograft.dataplane.api.ControllerCalls.Kind;
 import io.lograft.dataplane.api.ControllerCalls.ReplicaHealth;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription.End;
+import io.lograft.dataplane.api.KeyReply;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
+import io.lograft.dataplane.index.ReplicaIndexes;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.EarlyProduces.Early;
 import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ReadKeyRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,7 @@ public final class Partition implements ReplicaLog.Listener {
     private final ParkedOffers parked;
     private final EarlyProduces early;
     private final ReplicaLog log;
+    private final ReplicaIndexes indexes;
     private final List<ReplicaExtension> extensions;
     private ReplicaListener listener = ReplicaListener.NONE;
     private PartitionState metadata;
@@ -78,6 +82,7 @@ public final class Partition implements ReplicaLog.Listener {
         LogStore.Health health = context.store().health(first.id());
         this.mustReportGood = health == LogStore.Health.CUT || health == LogStore.Health.LOSSY;
         this.log = context.store().open(first.id(), first.topic(), first.config(), context.loop(), this);
+        this.indexes = new ReplicaIndexes(log, context.indexResources());
         this.extensions = context.extensions().stream()
                 .map(factory -> factory.attach(new CutGuard()))
                 .toList();
@@ -95,6 +100,9 @@ public final class Partition implements ReplicaLog.Listener {
     }
 
     public void start() {
+        if (role != ReplicaState.OFFLINE) {
+            indexes.configure(metadata.config());
+        }
         enforce();
         listener.onHighWatermark();
     }
@@ -163,6 +171,7 @@ public final class Partition implements ReplicaLog.Listener {
         }
         if (!state.config().equals(metadata.config())) {
             log.updateConfig(state.config());
+            indexes.configure(state.config());
         }
         metadata = state;
         enforce();
@@ -262,6 +271,14 @@ public final class Partition implements ReplicaLog.Listener {
         reply.onError(refusalCode(leaderEpoch), refusalMessage(leaderEpoch), context.hint(id()));
     }
 
+    public void readKey(int leaderEpoch, ReadKeyRequest query, KeyReply reply) {
+        if (role == ReplicaState.LEADING) {
+            leader.readKey(leaderEpoch, query, reply);
+            return;
+        }
+        reply.onError(refusalCode(leaderEpoch), refusalMessage(leaderEpoch));
+    }
+
     /** A follower asks to be attached. Held back until metadata has reached its leader epoch. */
     public void onOffer(Offer offer, OfferAnswers answers) {
         if (role == ReplicaState.LEADING && offer.leaderEpoch() == leader.leaderEpoch()) {
@@ -284,6 +301,7 @@ public final class Partition implements ReplicaLog.Listener {
         parked.takeAll().forEach(waiting -> waiting.answers().refuse(code, message, metadata.leaderEpoch()));
         early.takeUpTo(Integer.MAX_VALUE).forEach(each -> each.reply().onError(code, message, context.hint(id())));
         role = ReplicaState.CLOSED;
+        indexes.close();
         extensions.forEach(ReplicaExtension::onStopped);
         endListening();
         gauges.remove();
@@ -317,6 +335,7 @@ public final class Partition implements ReplicaLog.Listener {
 
     @Override
     public void onStartOffset() {
+        indexes.catchUp();
         if (role == ReplicaState.LEADING) {
             leader.onStartOffset();
         } else if (follower != null) {
@@ -373,6 +392,7 @@ public final class Partition implements ReplicaLog.Listener {
         }
         leaveRole(ErrorCode.STORAGE_ERROR, "the leader's disk failed: " + reason + "; another replica takes over");
         role = ReplicaState.OFFLINE;
+        indexes.close();
         endListening();
         extensions.forEach(ReplicaExtension::onStopped);
         cutting = false;
@@ -489,7 +509,7 @@ public final class Partition implements ReplicaLog.Listener {
         if (!log.beginLeading(metadata.leaderEpoch())) {
             return;
         }
-        leader = new LeaderState(context, log, metadata, gauges, listener);
+        leader = new LeaderState(context, log, indexes, metadata, gauges, listener);
         leader.start();
         if (diskFull != null) {
             leader.onDiskFull(true, diskFull);
@@ -598,12 +618,14 @@ public final class Partition implements ReplicaLog.Listener {
                 closeLog();
                 return;
             }
+            indexes.onCut();
             listener.onCut();
             enforce();
         }
 
         @Override
         public void onHighWatermark() {
+            indexes.catchUp();
             listener.onHighWatermark();
         }
 

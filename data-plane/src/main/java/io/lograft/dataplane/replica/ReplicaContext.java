@@ -6,6 +6,8 @@ import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.index.IdPages;
+import io.lograft.dataplane.index.IndexResources;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.proto.batch.BatchValidator;
 import java.util.List;
@@ -25,6 +27,7 @@ public final class ReplicaContext {
     private final Counters counters;
     private final LargePushes largePushes;
     private final AdmissionQueue.Budget admissionBudget;
+    private final IndexResources indexResources;
     private final BatchValidator validator = new BatchValidator();
     private final RecordValidator recordValidator = new RecordValidator();
 
@@ -49,7 +52,10 @@ public final class ReplicaContext {
             LongSupplier lastControllerContactMs,
             Function<TopicIdPartition, LeaderHint> hints,
             Counters counters,
-            LargePushes largePushes) {
+            LargePushes largePushes,
+            IdPages idPages) {
+        this.indexResources =
+                new IndexResources(loop, idPages, options.indexes().unwrittenKeys());
         this.largePushes = largePushes;
         this.options = options;
         this.loop = loop;
@@ -116,6 +122,10 @@ public final class ReplicaContext {
 
     public BatchValidator validator() {
         return validator;
+    }
+
+    IndexResources indexResources() {
+        return indexResources;
     }
 
     AdmissionQueue.Budget admissionBudget() {

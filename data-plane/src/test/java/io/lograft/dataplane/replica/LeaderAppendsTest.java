@@ -15,6 +15,8 @@ import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.dataplane.index.IdPages;
+import io.lograft.dataplane.index.ReplicaIndexes;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ProducerStates;
@@ -54,8 +56,15 @@ class LeaderAppendsTest {
                 () -> contactMs,
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
-                new LargePushes());
-        appends = new LeaderAppends(context, log, 0, 0, new PartitionGauges(new Counters(), "t"), oldEndOffset -> {});
+                new LargePushes(),
+                new IdPages(1 << 20));
+        appends = new LeaderAppends(
+                context,
+                new IndexTasks(context.loop(), log, new ReplicaIndexes(log, context.indexResources())),
+                0,
+                0,
+                new PartitionGauges(new Counters(), "t"),
+                oldEndOffset -> {});
         hearFromController();
     }
 

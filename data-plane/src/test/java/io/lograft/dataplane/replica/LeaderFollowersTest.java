@@ -14,6 +14,7 @@ import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.PartitionState;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.LogConfig;
@@ -40,7 +41,15 @@ class LeaderFollowersTest {
     private final StuckLogs log = new StuckLogs(ID);
     private final Proposals proposals = new Proposals();
     private final ReplicaContext context = new ReplicaContext(
-            OPTIONS, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters(), new LargePushes());
+            OPTIONS,
+            loop,
+            log,
+            proposals,
+            () -> 0,
+            id -> LeaderHint.UNKNOWN,
+            new Counters(),
+            new LargePushes(),
+            new IdPages(1 << 20));
     private final LeaderFollowers followers = followers(0);
 
     /** While a replica could join and another proposal is under way, a timer waits for the end of its patience: 10 s. */

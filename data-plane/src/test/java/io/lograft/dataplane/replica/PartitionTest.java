@@ -15,6 +15,7 @@ import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.LogConfig;
 import java.nio.ByteBuffer;
@@ -46,7 +47,8 @@ class PartitionTest {
                 () -> 0,
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
-                new LargePushes());
+                new LargePushes(),
+                new IdPages(1 << 20));
         PartitionState state = ledBy(1, 0);
         partition = new Partition(
                 context,

@@ -13,6 +13,7 @@ import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.index.IdPages;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,7 +141,8 @@ class ReplicaReadsTest {
                 () -> contactMs,
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
-                new LargePushes());
+                new LargePushes(),
+                new IdPages(1 << 20));
     }
 
     private void begin(long offset) {

@@ -15,6 +15,7 @@ import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.replica.LeaderFollowersTest.Answers;
 import io.lograft.dataplane.replica.LeaderFollowersTest.Proposals;
 import java.util.HashMap;
@@ -274,7 +275,15 @@ class SlowFollowersTest {
         isr = replicas;
         DataPlaneOptions options = DataPlaneOptions.of(LEADER).withFollowerLimits(10_000, slowMs);
         context = new ReplicaContext(
-                options, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters(), new LargePushes());
+                options,
+                loop,
+                log,
+                proposals,
+                () -> 0,
+                id -> LeaderHint.UNKNOWN,
+                new Counters(),
+                new LargePushes(),
+                new IdPages(1 << 20));
         context.setPeers(Map.of(FAST, LeaderFollowersTest.peer(FAST), SLOW, LeaderFollowersTest.peer(SLOW)));
         PartitionState state = state(replicas, minInsyncReplicas, false);
         followers = new LeaderFollowers(

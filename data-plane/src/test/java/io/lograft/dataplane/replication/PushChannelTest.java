@@ -12,6 +12,7 @@ import io.lograft.dataplane.UnconnectedLink;
 import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.index.IdPages;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.LargePushes;
@@ -213,7 +214,8 @@ final class PushChannelTest {
                 () -> 0,
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
-                new LargePushes());
+                new LargePushes(),
+                new IdPages(1 << 20));
         private PushTarget target;
         private boolean inSync;
         private long highWatermark;

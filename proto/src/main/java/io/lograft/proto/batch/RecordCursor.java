@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * Walks the records of a batch: in place, or, if the batch is compressed, in a buffer of bounded size that serves one
@@ -177,6 +178,27 @@ public final class RecordCursor implements KeyedRecords {
         }
         position = resume;
         return headers;
+    }
+
+    /** A view of the last header's value, good until the next {@link #reset}; empty if there is none. */
+    public ByteBuffer lastHeaderValue() {
+        int resume = position;
+        position = headersPosition;
+        int length = 0;
+        for (int field = 0; field < 2 * headerCount; field++) {
+            length = Math.max(readLength(), 0);
+            position += length;
+        }
+        position = resume;
+        return buffer.slice(recordEnd - length, length);
+    }
+
+    /** A CRC-32C of the key and the value, with their lengths. */
+    public int keyAndValueChecksum(CRC32C crc) {
+        int from = keyPosition - Varints.sizeOf(keyLength);
+        crc.reset();
+        BatchChecksums.update(crc, buffer, from, valuePosition + Math.max(valueLength, 0) - from);
+        return (int) crc.getValue();
     }
 
     /** Whether this record has the same key, value and headers as the other cursor's, apart from {@link TraceHeaders}. */

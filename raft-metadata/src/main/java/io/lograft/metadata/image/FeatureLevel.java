@@ -92,6 +92,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every transaction coordinator stores which request has used the state of a {@code Publish} producer. */
     public static final int STATE_RESERVATIONS = 10;
 
+    /** From here on every leader checks message IDs and conditions, and every replica can keep a key index. */
+    public static final int CHECKED_APPENDS = 10;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

@@ -193,7 +193,8 @@ final class ImageBuilder {
         TopicId id = RecordIds.topicId(record.getTopicId());
         check(!topics.containsKey(id), "topic id " + id + " exists");
         check(!topicIds.containsKey(record.getName()), "topic name " + record.getName() + " exists");
-        topics = topics.plus(id, inherit(new TopicImage(id, record.getName(), PartitionTable.EMPTY, TreePMap.empty())));
+        topics = topics.plus(
+                id, inherit(new TopicImage(id, record.getName(), PartitionTable.EMPTY, TreePMap.empty(), List.of())));
         topicIds = topicIds.plus(record.getName(), id);
         touchedTopics.add(id);
     }
@@ -209,7 +210,8 @@ final class ImageBuilder {
             added.add(newPartition(partition));
         }
         added.forEach(counts::add);
-        replace(topic.withPartitions(topic.partitions().plus(added)));
+        TopicImage growing = record.getAddedAtMs() == 0 ? topic : topic.growingAt(record.getAddedAtMs());
+        replace(growing.withPartitions(topic.partitions().plus(added)));
     }
 
     private PartitionImage newPartition(NewPartition partition) {

@@ -132,6 +132,7 @@ public final class InheritedSettings {
         }
         return configs.equals(topic.configs())
                 ? topic
-                : new TopicImage(topic.id(), topic.name(), topic.partitions(), configs, topic.overrides());
+                : new TopicImage(
+                        topic.id(), topic.name(), topic.partitions(), configs, topic.overrides(), topic.growths());
     }
 }

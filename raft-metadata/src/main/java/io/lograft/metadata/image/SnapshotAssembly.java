@@ -159,7 +159,9 @@ final class SnapshotAssembly {
         }
         TopicId id = RecordIds.topicId(topic.getTopicId());
         PartitionTable table = PartitionTable.EMPTY.plus(partitionsOfTopic);
-        topics = topics.plus(id, new TopicImage(id, topic.getName(), table, settings(topic.getConfigsList())));
+        topics = topics.plus(
+                id,
+                new TopicImage(id, topic.getName(), table, settings(topic.getConfigsList()), topic.getGrowthsList()));
         topicIds = topicIds.plus(topic.getName(), id);
         partitions += table.size();
         table.forEach(counts::add);

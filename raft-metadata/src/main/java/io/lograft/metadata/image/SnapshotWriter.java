@@ -136,6 +136,7 @@ public final class SnapshotWriter {
                         .setTopicId(RecordIds.bytes(topic.id()))
                         .setName(topic.name())
                         .addAllConfigs(settings(topic.overrides()))
+                        .addAllGrowths(topic.growths())
                         .setPartitionCount(topic.partitions().size())));
         int count = topic.partitions().size();
         for (int first = 0; first < count; first += SnapshotFormat.PARTITIONS_PER_ITEM) {

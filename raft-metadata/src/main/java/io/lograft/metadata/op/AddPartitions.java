@@ -3,6 +3,7 @@ package io.lograft.metadata.op;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.AddPartitionsRequest;
@@ -17,12 +18,23 @@ public final class AddPartitions {
     /** UNKNOWN_TOPIC, NOT_ALLOWED, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, NOT_ENOUGH_REPLICAS. */
     public static Decision<MetadataRecord, AddPartitionsResponse> decide(
             ClusterImage image, AddPartitionsRequest request, long nowMs) {
-        return decide(image, request, Set.of());
+        return decide(image, request, Set.of(), nowMs);
     }
 
     /** As above, avoiding brokers whose disks take no records. */
     public static Decision<MetadataRecord, AddPartitionsResponse> decide(
-            ClusterImage image, AddPartitionsRequest request, Set<Integer> fullBrokers) {
+            ClusterImage image, AddPartitionsRequest request, Set<Integer> fullBrokers, long nowMs) {
+        TopicImage topic = image.topic(request.getName());
+        Outcome keys =
+                topic == null || request.getPartitions() <= topic.partitions().size()
+                        ? Outcome.DONE
+                        : IndexConfigs.checkGrowth(topic);
+        return keys.done() ? grow(image, request, fullBrokers, nowMs) : refused(keys);
+    }
+
+    /** As above, also for a topic with a key index. A time of 0 is not recorded. */
+    static Decision<MetadataRecord, AddPartitionsResponse> grow(
+            ClusterImage image, AddPartitionsRequest request, Set<Integer> fullBrokers, long nowMs) {
         TopicImage topic = image.topic(request.getName());
         if (topic == null) {
             return refused(TopicNames.unknown(request.getName()));
@@ -47,8 +59,7 @@ public final class AddPartitions {
         if (!numbers.done()) {
             return refused(numbers);
         }
-        List<MetadataRecord> records = List.of(
-                assigned
+        MetadataRecord.Builder record = (assigned
                         ? ReplicaAssignments.record(image, topic.id(), existing, request.getAssignmentsList())
                         : NewPartitions.place(
                                 image,
@@ -57,7 +68,12 @@ public final class AddPartitions {
                                 existing,
                                 (int) wanted - existing,
                                 factor,
-                                fullBrokers));
+                                fullBrokers))
+                .toBuilder();
+        if (image.level().number() >= FeatureLevel.CHECKED_APPENDS) {
+            record.getPartitionsBuilder().setAddedAtMs(nowMs);
+        }
+        List<MetadataRecord> records = List.of(record.build());
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         Outcome stores = TierConfigs.checkNewReplicas(
                 image,

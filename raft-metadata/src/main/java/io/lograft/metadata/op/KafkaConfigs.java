@@ -151,6 +151,9 @@ final class KafkaConfigs {
         if (QueueConfigs.has(name)) {
             return QueueConfigs.levelOf(name, value);
         }
+        if (IndexConfigs.has(name)) {
+            return FeatureLevel.CHECKED_APPENDS;
+        }
         if (SchemaConfigs.has(name)) {
             return FeatureLevel.SCHEMAS;
         }

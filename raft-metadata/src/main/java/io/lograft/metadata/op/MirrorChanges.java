@@ -121,7 +121,7 @@ final class MirrorChanges {
                     .setPartitions(source.getPartitions())
                     .build();
             return LinkChanges.recordsOf(
-                    AddPartitions.decide(image, more, fullBrokers), AddPartitionsResponse::getError);
+                    AddPartitions.grow(image, more, fullBrokers, 0), AddPartitionsResponse::getError);
         }
         return MirroredSettings.follow(image, topic, source);
     }

@@ -122,6 +122,7 @@ public final class TopicConfigs {
                                             + " flushes in the background.")))
             .with(SchemaConfigs.TOPIC)
             .with(QueueConfigs.TOPIC)
+            .with(IndexConfigs.TOPIC)
             .with(KafkaConfigs.TOPIC);
 
     private TopicConfigs() {}

@@ -209,7 +209,7 @@ final class ControlCalls {
                                     .setDeleteTopic(result));
                 case ADD_PARTITIONS ->
                     run(
-                            (image, asked, nowMs) -> AddPartitions.decide(image, asked, sessions.fullBrokers()),
+                            (image, asked, nowMs) -> AddPartitions.decide(image, asked, sessions.fullBrokers(), nowMs),
                             request.getAddPartitions(),
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setAddPartitions(result));

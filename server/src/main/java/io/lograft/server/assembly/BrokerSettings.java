@@ -30,6 +30,7 @@ public record BrokerSettings(NodeOptions options, DataPlaneOptions replicas, int
                         .withFollowerLimits(
                                 options.get(ReplicationOptions.REPLICA_LAG_TIME_MAX),
                                 options.get(ReplicationOptions.REPLICA_SLOW_TIME))
+                        .withMessageIdBytesMax(options.get(LimitOptions.MESSAGE_ID_BYTES_MAX))
                         .withControllerSessionTimeoutMs(sessions(options).sessionTimeoutMs()),
                 Journal.DEFAULT_FILE_BYTES);
     }

@@ -5,6 +5,7 @@ import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.gateway.Gateway;
+import io.lograft.gateway.NodeMetadata;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.proto.Rpc;
 import io.lograft.server.bridge.DirectoryMarks;
@@ -31,6 +32,9 @@ public record OpenBroker(
                 frontEnd.withQuotas(port),
                 frontEnd.acceptor(Rpc.INIT_PRODUCER),
                 requests.partitions().produceCheck()::check,
-                frontEnd::reserveState);
+                frontEnd::reserveState,
+                new NodeMetadata(
+                        requests.metadata()::image,
+                        (loop, task) -> requests.whenMetadataIsCurrent(NodeMetadata.WAIT_MS, loop, task)));
     }
 }

@@ -8,6 +8,7 @@ import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
+import io.lograft.dataplane.log.Indexing;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.Tiering;
 import io.lograft.metadata.image.BrokerImage;
@@ -21,6 +22,7 @@ import io.lograft.metadata.image.Removals;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.AllocateProducerIds;
+import io.lograft.metadata.op.IndexConfigs;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.metadata.op.TopicConfigs;
 import io.lograft.metadata.op.TopicSettings;
@@ -180,7 +182,8 @@ public final class DataPlaneFeed implements MetadataWatcher {
                 settings.compressionLevel(),
                 settings.flushMessages(),
                 settings.flushMs(),
-                tiering(topic.configs()));
+                tiering(topic.configs()),
+                new Indexing(IndexConfigs.windowMs(topic.configs()), IndexConfigs.hasKeyIndex(topic.configs())));
     }
 
     private static Tiering tiering(Map<String, String> configs) {

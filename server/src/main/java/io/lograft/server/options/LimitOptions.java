@@ -62,6 +62,12 @@ public final class LimitOptions {
             16L << 30,
             "Memory for the sequence numbers of idempotent producers. Above it, the producers that have been idle longest are evicted.");
 
+    public static final Option<Long> MESSAGE_ID_BYTES_MAX = Option.pool(
+            "message.id.bytes.max",
+            2 << 20,
+            1L << 40,
+            "Direct memory for the message IDs of the node's replicas, about 50 bytes each. When it is full, records with new IDs wait until older ones expire.");
+
     public static final Option<Long> PRODUCER_ID_EXPIRATION = fixed(
             "producer.id.expiration.ms",
             OptionTypes.millis(1_000, 365 * 86_400_000L),
@@ -91,6 +97,7 @@ public final class LimitOptions {
                     CONNECTION_STATE_BYTES_MAX,
                     PRODUCER_STATE_BYTES_MAX,
                     PRODUCER_ID_EXPIRATION,
+                    MESSAGE_ID_BYTES_MAX,
                     GATEWAY_BYTES_MAX));
 
     private LimitOptions() {}

@@ -36,6 +36,7 @@ public final class MemoryPlan {
                             new MemoryShare(LimitOptions.GATEWAY_BYTES_MAX, 16, 16, 512, 2, 0),
                             new MemoryShare(LimitOptions.CONNECTION_STATE_BYTES_MAX, 7, 4, 8_192, 1, 0),
                             new MemoryShare(LimitOptions.PRODUCER_STATE_BYTES_MAX, 16, 2, 1_024, 1, 0),
+                            new MemoryShare(LimitOptions.MESSAGE_ID_BYTES_MAX, 5, 2, 16_384, 0, 1),
                             new MemoryShare(TransactionOptions.STATE_BYTES_MAX, 48, 1, 512, 1, 0),
                             new MemoryShare(GroupOptions.STATE_BYTES_MAX, 14, 2, 1_024, 1, 0)),
                     Features.collect(FeatureDefinition::memoryShares).stream())

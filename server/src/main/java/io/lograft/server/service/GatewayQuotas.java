@@ -22,8 +22,9 @@ import org.jspecify.annotations.NullMarked;
 record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implements NetServer {
     @Override
     public <Q, P> void serve(CallType<Q, P> type, CallAcceptor<Q, P> acceptor) {
-        if (type.name().equals(Rpc.PULL.name()) || type.name().equals(Rpc.ACKNOWLEDGE.name())) {
-            port.serve(type, new QueueCallQuotas<>(broker, listener, type.name().equals(Rpc.PULL.name()), acceptor));
+        boolean fetches = type.name().equals(Rpc.PULL.name()) || type.name().equals(Rpc.READ_KEY.name());
+        if (fetches || type.name().equals(Rpc.ACKNOWLEDGE.name())) {
+            port.serve(type, new ConsumerCallQuotas<>(broker, listener, fetches, acceptor));
             return;
         }
         boolean publishes =

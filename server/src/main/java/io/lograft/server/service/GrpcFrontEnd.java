@@ -25,6 +25,7 @@ public final class GrpcFrontEnd {
     /** The calls that gateways and consoles make on the node port. */
     public static final List<CallType<? extends Message, ? extends Message>> GATEWAY_CALLS = List.of(
             Rpc.LIST_OFFSETS,
+            Rpc.READ_PARTITION_KEY,
             Rpc.INIT_PRODUCER,
             Rpc.FIND_COORDINATOR,
             Rpc.FETCH_OFFSETS,

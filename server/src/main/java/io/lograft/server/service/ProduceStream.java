@@ -6,15 +6,19 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.partition.CheckedReply;
 import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.partition.ProduceQueue;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.proto.Payloads;
+import io.lograft.proto.v1.AppendVerdict;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
@@ -30,6 +34,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     private static final int BATCHES_MAX = 10_000;
     private static final long TIMEOUT_MAX_MS = 3_600_000;
 
+    private final PartitionApi partitions;
     private final ProduceQueue queue;
     private final Caller caller;
     private final Link<ProduceResponse> link;
@@ -42,6 +47,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     private boolean closed;
 
     ProduceStream(PartitionApi partitions, Caller caller, Link<ProduceResponse> link, EventLoop loop) {
+        this.partitions = partitions;
         this.queue = partitions.newProduceQueue(loop, this::onDrained);
         this.caller = caller;
         this.link = link;
@@ -59,11 +65,15 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         Acks acks = acks(request);
         List<ProduceQueue.Batch> batches = new ArrayList<>(request.getBatchesCount());
         for (PartitionBatch batch : request.getBatchesList()) {
+            TopicIdPartition id = Messages.partition(batch.getTopicId(), batch.getPartition());
+            Reply reply = new Reply(request.getCorrelationId(), batch, acks);
             batches.add(new ProduceQueue.Batch(
-                    Messages.partition(batch.getTopicId(), batch.getPartition()),
+                    id,
                     batch.getLeaderEpoch(),
                     Payloads.arrayOf(batch.getBatch()),
-                    new Reply(request.getCorrelationId(), batch, acks)));
+                    id != null && batch.hasChecks()
+                            ? partitions.checked(id, batch.getLeaderEpoch(), batch.getChecks(), loop, reply)
+                            : reply));
         }
         queue.submit(
                 caller,
@@ -111,7 +121,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         queue.close();
     }
 
-    private static String malformed(ProduceRequest request) {
+    private String malformed(ProduceRequest request) {
         long timeoutMs = Integer.toUnsignedLong(request.getTimeoutMs());
         if (timeoutMs < 1 || timeoutMs > TIMEOUT_MAX_MS) {
             return "timeout_ms is " + timeoutMs + "; allowed: 1.." + TIMEOUT_MAX_MS;
@@ -121,6 +131,15 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         }
         if (request.getAcksValue() < 0 || request.getAcksValue() > 3) {
             return "acks is " + request.getAcksValue() + "; allowed: ACKS_NONE, ACKS_LEADER, ACKS_ALL";
+        }
+        for (PartitionBatch batch : request.getBatchesList()) {
+            if (batch.hasChecks()
+                    && !(caller.listener().equals(Listener.NODE)
+                            && acks(request) == Acks.ALL
+                            && CheckedReply.fit(
+                                    batch.getChecks(), batch.getBatch().asReadOnlyByteBuffer()))) {
+                return "a batch has checks, which only a node's gateway may send; use MessagingService.Publish";
+            }
         }
         return null;
     }
@@ -154,7 +173,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     }
 
     /** What becomes of one batch; called on the partition's loop. Does not hold the batch. */
-    private final class Reply implements ProduceReply {
+    private final class Reply implements ProduceReply, CheckedReply.Target {
         private final long correlationId;
         private final ByteString topicId;
         private final int partition;
@@ -170,6 +189,11 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         @Override
         public void onAppended(long baseOffset) {
             answered(result().setBaseOffset(baseOffset));
+        }
+
+        @Override
+        public void onChecked(AppendVerdict verdict) {
+            answered(result().setBaseOffset(-1).setVerdict(verdict));
         }
 
         @Override

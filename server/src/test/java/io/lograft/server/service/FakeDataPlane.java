@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
@@ -9,6 +10,7 @@ import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.dataplane.api.KeyReply;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.OffsetQuery;
@@ -20,6 +22,7 @@ import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.proto.v1.ReadKeyRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -226,5 +229,10 @@ public final class FakeDataPlane implements DataPlane {
     @Override
     public EventLoop loopOf(TopicIdPartition id) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void readKey(TopicIdPartition id, int leaderEpoch, ReadKeyRequest query, KeyReply reply) {
+        reply.onError(ErrorCode.NOT_LEADER, "this data plane has no key index");
     }
 }

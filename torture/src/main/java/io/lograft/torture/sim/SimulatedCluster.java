@@ -11,6 +11,7 @@ import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.access.AclAuthorizer;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.dataplane.api.DataPlaneOptions;
+import io.lograft.dataplane.api.IndexLimits;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.image.AclTable;
@@ -216,7 +217,8 @@ final class SimulatedCluster {
                 8 << 10,
                 128 << 10,
                 1 << 20,
-                2);
+                2,
+                new IndexLimits(1 << 20, 128));
     }
 
     void start() {

@@ -17,6 +17,7 @@ public final class FileFormat {
     public static final long PRODUCERS_MAGIC = magic("LGRFTPRD");
     public static final long TRANSACTIONAL_PRODUCERS_MAGIC = magic("LGRFTPTX");
     public static final long ABORTED_MAGIC = magic("LGRFTABT");
+    public static final long KEYS_MAGIC = magic("LGRFTKEY");
     public static final long CHECKPOINT_MAGIC = magic("LGRFTCKP");
     public static final long STATE_MAGIC = magic("LGRFTSTA");
 

@@ -16,9 +16,13 @@ public final class ProducerSnapshot {
     private static final int RANGE_BYTES = 3 * Long.BYTES;
     private static final int TRANSACTION_BYTES_MAX = 64 << 20;
 
+    /** Only for a log with message IDs, which need feature level 10. */
+    private static final int VERSION_WITH_IDS = 2;
+
     /** As many producers as a table holds, each with all its batches. */
     public static final int MAX_BYTES = HEADER_BYTES
             + TRANSACTION_BYTES_MAX
+            + IdSpans.BYTES_MAX
             + ProducerTable.MAX_PRODUCERS * (ENTRY_BYTES + ProducerEntry.BATCHES * BATCH_BYTES)
             + EvictedProducers.RANGES_MAX * RANGE_BYTES
             + Integer.BYTES;
@@ -35,12 +39,17 @@ public final class ProducerSnapshot {
         }
         // A log without transactions keeps the format that lower feature levels read.
         TransactionIndex transactions = producers.transactions();
-        ByteBuffer target = ByteBuffer.allocate(bytes + transactions.encodedBytes());
+        IdSpans ids = producers.idSpans();
+        int version = ids.isEmpty() ? 1 : VERSION_WITH_IDS;
+        ByteBuffer target = ByteBuffer.allocate(bytes + transactions.encodedBytes() + ids.encodedBytes());
         if (transactions.isEmpty()) {
-            FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC);
+            FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC, version);
         } else {
-            FileFormat.putPreamble(target, FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC);
+            FileFormat.putPreamble(target, FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC, version);
             transactions.write(target);
+        }
+        if (!ids.isEmpty()) {
+            ids.write(target);
         }
         target.putLong(offset).put((byte) (producers.isForgetful() ? 1 : 0)).putInt(entries.size());
         entries.forEach(entry -> put(target, entry));
@@ -53,12 +62,15 @@ public final class ProducerSnapshot {
     public static ProducerTable decode(ByteBuffer source, long offset, Path file) throws IOException {
         boolean transactional =
                 source.remaining() >= Long.BYTES && source.getLong(0) == FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC;
-        FileFormat.check(
-                source, transactional ? FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC : FileFormat.PRODUCERS_MAGIC, file);
+        long magic = transactional ? FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC : FileFormat.PRODUCERS_MAGIC;
+        int version = FileFormat.check(source, magic, VERSION_WITH_IDS, file);
         source.limit(source.limit() - Integer.BYTES);
         ProducerTable producers = new ProducerTable();
         if (transactional) {
             producers.transactions().read(source, file);
+        }
+        if (version == VERSION_WITH_IDS) {
+            producers.idSpans().read(source, file);
         }
         FileFormat.need(source, Long.BYTES + 1 + Integer.BYTES, file);
         long takenAt = source.getLong();

@@ -5,6 +5,7 @@ import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.proto.batch.EmptyBatch;
+import io.lograft.proto.batch.MessageIds;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.v1.ActiveProducer;
@@ -42,6 +43,7 @@ public final class ProducerTable implements ProducerStates {
 
     private final EvictedProducers evicted = new EvictedProducers();
     private final TransactionIndex transactions = new TransactionIndex();
+    private final IdSpans idSpans = new IdSpans();
     private final Lock evictionLock = new ReentrantLock();
     private AtomicLong counter = new AtomicLong();
     private ProducerEntry[] slots = NO_SLOTS;
@@ -100,6 +102,15 @@ public final class ProducerTable implements ProducerStates {
 
     public TransactionIndex transactions() {
         return transactions;
+    }
+
+    IdSpans idSpans() {
+        return idSpans;
+    }
+
+    @Override
+    public synchronized long nextMessageId(long offset, long firstLiveSecond) {
+        return idSpans.next(offset, firstLiveSecond);
     }
 
     @Override
@@ -286,6 +297,7 @@ public final class ProducerTable implements ProducerStates {
     public synchronized ProducerTable below(long offset) {
         ProducerTable older = new ProducerTable();
         older.forgetful = true;
+        idSpans.copyBelow(offset, older.idSpans);
         evicted.ranges().forEach(older::noteEvicted);
         List<ProducerEntry> entries = all();
         entries.removeIf(entry -> entry.batches() > 0 && entry.offset(0) >= offset);
@@ -305,6 +317,9 @@ public final class ProducerTable implements ProducerStates {
     public synchronized void update(RecordBatch batch, long nowMs) {
         endOffset = batch.nextOffset();
         if (!batch.hasProducerId()) {
+            if (MessageIds.isStamped(batch)) {
+                idSpans.add(batch);
+            }
             forgetful |= EmptyBatch.is(batch);
             if (EmptyBatch.endsTransactions(batch)) {
                 transactions.open().keySet().forEach(id -> setTransaction(Objects.requireNonNull(find(id)), -1));

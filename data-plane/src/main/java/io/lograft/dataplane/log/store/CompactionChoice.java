@@ -2,6 +2,7 @@ package io.lograft.dataplane.log.store;
 
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.segment.Segment;
+import io.lograft.proto.batch.MessageIds;
 import java.util.List;
 
 /** Whether a log is to be compacted, and how far. Pure; the rules are Kafka's. */
@@ -10,7 +11,7 @@ final class CompactionChoice {
 
     /** The segments that a pass takes, from the log's first one on; none if a pass is not worth it, or not allowed. */
     static List<Segment> of(LogState state, LogConfig config, long nowMs) {
-        List<Segment> segments = cleanable(state, config.compaction(), nowMs);
+        List<Segment> segments = cleanable(state, config, nowMs);
         long dirty = 0;
         long total = 0;
         boolean late = false;
@@ -29,22 +30,26 @@ final class CompactionChoice {
 
     /** The segments of a pass for tombstones; none unless they include everything that was compacted before. */
     static List<Segment> forTombstones(LogState state, LogConfig config, long nowMs) {
-        List<Segment> segments = cleanable(state, config.compaction(), nowMs);
+        List<Segment> segments = cleanable(state, config, nowMs);
         boolean covered = !segments.isEmpty()
                 && segments.get(0).baseOffset() < state.cleanedTo
                 && segments.get(segments.size() - 1).endOffset() >= Math.min(state.cleanedTo, state.newestBase());
         return covered ? segments : List.of();
     }
 
-    /** Sealed, durable, committed, under their names, and older than the lag. */
-    private static List<Segment> cleanable(LogState state, LogConfig.Compaction settings, long nowMs) {
+    /** Sealed, durable, committed, under their names, older than the lag, and without message IDs that a new leader would have to read. */
+    private static List<Segment> cleanable(LogState state, LogConfig config, long nowMs) {
+        LogConfig.Compaction settings = config.compaction();
+        long firstId = state.producers.nextMessageId(
+                state.localLogStartOffset,
+                MessageIds.firstLiveSecond(nowMs, config.indexing().messageIdWindowMs()));
         int count = 0;
         for (Segment segment : state.sealed) {
             boolean settled =
                     segment.endOffset() <= Math.min(state.lastStableOffset(state.highWatermark), state.durableOffset)
                             && state.retiring(segment.baseOffset()) == null;
             boolean young = settings.minLagMs() > 0 && segment.agedFromMs(nowMs) > nowMs - settings.minLagMs();
-            if (!settled || young) {
+            if (!settled || young || segment.endOffset() > firstId) {
                 break;
             }
             count++;

@@ -5,6 +5,7 @@ import io.lograft.base.Disk;
 import io.lograft.base.Rng;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.WorkerPool;
+import io.lograft.dataplane.log.DerivedFiles;
 import io.lograft.dataplane.log.checkpoint.CheckpointLog;
 import io.lograft.dataplane.log.compaction.DiskCleaner;
 import io.lograft.dataplane.log.disk.DiskJobs;
@@ -69,5 +70,9 @@ record DiskContext(
 
     LogFiles files(String name, TopicIdPartition id) {
         return new LogFiles(disk, clock, rng, directory.resolve(name), id);
+    }
+
+    DerivedFiles derivedFiles(Path replica) {
+        return new DerivedFiles(disk, replica, readers, rng, () -> !space.isFull());
     }
 }

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.NoSpaceException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
+import io.lograft.dataplane.log.DerivedFiles;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
 import io.lograft.dataplane.log.EvictedPrefix;
@@ -183,6 +184,11 @@ final class PartitionLog
     @Override
     public Optional<TieredLog> tiered() {
         return Optional.of(tier);
+    }
+
+    @Override
+    public Optional<DerivedFiles> derivedFiles() {
+        return Optional.of(loops.context().derivedFiles(state.files.directory()));
     }
 
     @Override

@@ -15,11 +15,11 @@ import io.lograft.broker.request.RequestKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Counts {@code Pull} or {@code Acknowledge} against the caller's quota, without using up the time of its locks. A pull pauses before it takes records,
+ * Counts {@code Pull}, {@code ReadKey} or {@code Acknowledge} against the caller's quota, without using up the time of its locks. A pull pauses before it takes records,
  * for what earlier ones have fetched. An acknowledgement takes effect at once and pauses afterwards, because a refusal would repeat finished work.
  */
 @NullMarked
-record QueueCallQuotas<Q, P>(BrokerApi broker, Listener listener, boolean pulls, CallAcceptor<Q, P> acceptor)
+record ConsumerCallQuotas<Q, P>(BrokerApi broker, Listener listener, boolean pulls, CallAcceptor<Q, P> acceptor)
         implements CallAcceptor<Q, P> {
     @Override
     public void accept(Q message, Peer peer, EventLoop loop, CallReply<P> reply) {

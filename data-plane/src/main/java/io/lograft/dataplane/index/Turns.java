@@ -1,0 +1,35 @@
+package io.lograft.dataplane.index;
+
+import io.lograft.base.EventLoop;
+import java.util.ArrayDeque;
+
+/** Limits how many tasks of one loop are in progress at once. The others wait in order. Owned by that loop. */
+final class Turns {
+    private final EventLoop loop;
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private int free;
+
+    Turns(EventLoop loop, int count) {
+        this.loop = loop;
+        this.free = count;
+    }
+
+    /** Runs the task now or later. Each task must lead to one {@link #release}. */
+    void take(Runnable task) {
+        if (free == 0) {
+            waiting.add(task);
+            return;
+        }
+        free--;
+        task.run();
+    }
+
+    void release() {
+        Runnable next = waiting.poll();
+        if (next == null) {
+            free++;
+        } else {
+            loop.execute(next);
+        }
+    }
+}

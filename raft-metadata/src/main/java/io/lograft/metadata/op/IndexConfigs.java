@@ -1,0 +1,53 @@
+package io.lograft.metadata.op;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.batch.MessageIds;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The settings of a topic's message IDs and key index. Pure. */
+@NullMarked
+public final class IndexConfigs {
+    public static final String KEY_INDEX = "key.index.enable";
+    private static final String WINDOW_MS = "message.id.window.ms";
+
+    static final List<ConfigKey> TOPIC = List.of(
+            new ConfigKey(
+                    WINDOW_MS,
+                    Long.toString(MessageIds.WINDOW_MS_DEFAULT),
+                    new ConfigType.Whole(10_000, MessageIds.WINDOW_MS_MAX, false),
+                    "For this many ms after a record was written, another with the same message ID is recognized as its repeat."),
+            new ConfigKey(
+                    KEY_INDEX,
+                    "false",
+                    KafkaConfigs.SWITCH,
+                    "Each replica keeps an index of the keys on its disk, for ReadKey and expected_key_offset. Partitions cannot be added meanwhile."));
+
+    private IndexConfigs() {}
+
+    public static long windowMs(Map<String, String> configs) {
+        String set = configs.get(WINDOW_MS);
+        return set == null ? MessageIds.WINDOW_MS_DEFAULT : Long.parseLong(set);
+    }
+
+    public static boolean hasKeyIndex(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.get(KEY_INDEX));
+    }
+
+    static boolean has(String name) {
+        return name.equals(KEY_INDEX) || name.equals(WINDOW_MS);
+    }
+
+    /** A key that moved to another partition would seem to have no records. */
+    static Outcome checkGrowth(TopicImage topic) {
+        return !hasKeyIndex(topic.configs())
+                ? Outcome.DONE
+                : Outcome.of(
+                        ErrorCode.INVALID_PARTITIONS,
+                        "topic '" + topic.name() + "' has " + KEY_INDEX + "=true, and with more partitions ReadKey and"
+                                + " expected_key_offset would no longer find the records of most keys; copy it to a larger topic, or"
+                                + " turn that setting off first");
+    }
+}

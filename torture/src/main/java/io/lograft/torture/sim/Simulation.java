@@ -81,7 +81,13 @@ record Simulation(
                     "operations-",
                     "Run graceful shutdowns and a rolling restart, with ACLs, a quota and schema validation.",
                     OperationsWorkload::plan,
-                    OperationsWorkload::new));
+                    OperationsWorkload::new),
+            new Simulation(
+                    List.of("--keys"),
+                    "key-",
+                    "Publish with message IDs and conditions, and read by key.",
+                    KeyWorkload::plan,
+                    KeyWorkload::new));
 
     /** What a workload does in one seed. */
     interface Script {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the file operations of one replica's key index on workers, and reports to the partition's loop, which owns it. */
 final class KeyDirectory {
@@ -19,7 +18,7 @@ final class KeyDirectory {
     private static final long RETRY_MS = 1_000;
 
     /** Work that blocks. */
-    interface Job<T extends @Nullable Object> {
+    interface Job<T> {
         T run() throws IOException;
     }
 
@@ -40,7 +39,7 @@ final class KeyDirectory {
         return place.directory().resolve(HexFormat.of().toHexDigits(place.rng().nextLong()) + KeyFile.SUFFIX);
     }
 
-    <T extends @Nullable Object> void read(Job<T> job, Consumer<T> then, Consumer<IOException> failed) {
+    <T> void read(Job<T> job, Consumer<T> then, Consumer<IOException> failed) {
         place.workers().execute(() -> {
             try {
                 T result = job.run();
@@ -52,8 +51,7 @@ final class KeyDirectory {
     }
 
     /** As {@link #read}, but never uses the disk's reserve, and deletes the target after a failure. */
-    <T extends @Nullable Object> void write(
-            KeyFile target, Job<T> job, Consumer<T> then, Consumer<IOException> failed) {
+    <T> void write(KeyFile target, Job<T> job, Consumer<T> then, Consumer<IOException> failed) {
         read(
                 () -> {
                     if (!place.hasSpace().getAsBoolean()) {

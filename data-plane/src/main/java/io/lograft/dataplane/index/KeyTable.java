@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -326,12 +327,12 @@ final class KeyTable implements LogScan.Target {
     }
 
     private void mergeStep(KeyFileMerge merge, List<KeyFile> sources, KeyFile target) {
-        resources.merges.take(() -> directory.<@Nullable KeyFile>write(
+        resources.merges.take(() -> directory.write(
                 target,
-                merge::step,
+                () -> Optional.ofNullable(merge.step()),
                 merged -> {
                     resources.merges.release();
-                    onMergeStep(merge, sources, target, merged);
+                    onMergeStep(merge, sources, target, merged.orElse(null));
                 },
                 failure -> {
                     resources.merges.release();

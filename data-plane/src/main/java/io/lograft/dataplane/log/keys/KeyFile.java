@@ -49,7 +49,7 @@ public record KeyFile(
     /** It covers the file's name and the page's number, so that no other page can be taken for this one. */
     int checksum(long page, ByteBuffer content) {
         CRC32C crc = new CRC32C();
-        crc.update(content.array(), 0, PAGE_BYTES - Integer.BYTES);
+        crc.update(content.slice(0, PAGE_BYTES - Integer.BYTES));
         return (int) crc.getValue() ^ String.valueOf(path.getFileName()).hashCode() ^ Long.hashCode(page);
     }
 

@@ -62,7 +62,7 @@ public final class TestNode {
     }
 
     private static @Nullable ServerSocket tryReserve(int guardPort) throws IOException {
-        InetAddress host = InetAddress.getByName(HOST);
+        InetAddress host = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         ServerSocket guard = null;
         try {
             guard = new ServerSocket(guardPort, 1, host);

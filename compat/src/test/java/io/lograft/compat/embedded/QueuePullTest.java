@@ -5,6 +5,7 @@ import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_REJECT;
 import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_RELEASE;
 import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_RENEW;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,6 +29,7 @@ import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueServiceGrpc;
 import io.lograft.proto.v1.QuotaEntity;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -214,6 +217,34 @@ final class QueuePullTest extends QueueFixture {
                     .security()
                     .alterQuota(quota.addRemove("consumer_byte_rate").build())
                     .join();
+        }
+    }
+
+    @Test
+    void deletingAQueueFreesItsParkedRecords() {
+        send(IntStream.range(0, 30_000)
+                .mapToObj(i -> record("a").withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8))));
+        send("b");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "b", 1).accept().join();
+            awaitCounts(0, 0, 30_000, 0);
+        }
+        await().atMost(LIMIT).until(() -> groupStateBytes() > 100_000);
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> cluster.admin().deleteGroup(topic).join());
+        await().atMost(LIMIT).until(() -> groupStateBytes() < 100_000);
+    }
+
+    private double groupStateBytes() throws IOException {
+        try (InputStream page = URI.create("http://" + cluster.httpAddress(1) + "/metrics")
+                .toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("lograft_memory_pool_used_bytes{pool=\"group_state\""))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
         }
     }
 

@@ -201,6 +201,13 @@ final class GroupRequests {
                 }
             }
         });
+        forgetPages(group);
+    }
+
+    private void forgetPages(String group) {
+        if (!shard.speculative().group(group).pages().partitions().isEmpty()) {
+            owner.forgetPages();
+        }
     }
 
     void deleteOffsets(String group, List<TopicIdPartition> partitions, GroupReply<Void> reply) {
@@ -220,6 +227,7 @@ final class GroupRequests {
             return;
         }
         shard.submit(new DeleteOffsets(group, PartitionSet.of(existing), topics), new OutcomeReply(reply));
+        forgetPages(group);
     }
 
     void setOffsets(String group, List<GroupOffset> offsets, boolean reset, GroupReply<List<RefusedOffset>> reply) {
@@ -232,6 +240,7 @@ final class GroupRequests {
                         group,
                         topics,
                         owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), reset))));
+        forgetPages(group);
     }
 
     void resetQueue(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
@@ -244,6 +253,7 @@ final class GroupRequests {
                         group,
                         topics,
                         owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), true))));
+        forgetPages(group);
     }
 
     void storeShareState(ShareState state, GroupReply<TransactionResponse> reply) {

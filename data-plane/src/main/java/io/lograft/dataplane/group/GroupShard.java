@@ -290,6 +290,15 @@ final class GroupShard implements ShardHost.Tenant {
 
     private void forget(TopicId topic) {
         repeat(new ForgetTopic(topic));
+        if (shard.speculative().groups().values().stream()
+                .anyMatch(group -> !group.pages().partitions().isEmpty())) {
+            forgetPages();
+        }
+    }
+
+    /** After an operation that may have ended claims, so that other queues need not wait for the periodic expiry to get the memory. */
+    void forgetPages() {
+        repeat(new ForgetPages());
     }
 
     private void expireGroups() {
@@ -299,7 +308,7 @@ final class GroupShard implements ShardHost.Tenant {
             long retentionMs = limits().offsetsRetentionMs() + aheadMs;
             boolean keepsOffsets = limits().keepsOffsets() && hasRoomForOldOffsets();
             repeat(new ExpireGroups(retentionMs, keepsOffsets));
-            repeat(new ForgetPages());
+            forgetPages();
             if (!keepsOffsets) {
                 repeat((image, nowMs) ->
                         new ExpireOffsets(retentionMs, subscribedTopics.catalog()).decide(image, nowMs));

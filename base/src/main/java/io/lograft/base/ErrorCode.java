@@ -399,7 +399,13 @@ public enum ErrorCode {
             false,
             false,
             "the message ID belongs to a record with another key or value",
-            "give each message its own ID, and repeat a message unchanged");
+            "give each message its own ID, and repeat a message unchanged"),
+    RECORD_TOO_LARGE(
+            78,
+            false,
+            false,
+            "the record is larger than the messages that the subscriber takes",
+            "raise max_message_bytes and gRPC's limit on received messages, or resume after the record");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

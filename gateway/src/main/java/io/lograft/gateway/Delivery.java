@@ -38,6 +38,8 @@ final class Delivery implements SharedTails.Subscriber {
 
         RecordMatcher filter();
 
+        long messageBytesMax();
+
         void onRecords(RecordsMessage records);
 
         void onSkipped(RecordsSkipped skipped);
@@ -51,6 +53,9 @@ final class Delivery implements SharedTails.Subscriber {
 
     /** Of a message, with what each record takes beside its bytes: records without any must not make it endless. */
     private static final int MESSAGE_BYTES = 256 << 10;
+
+    /** More than the fields of a message take beside its records. */
+    private static final long ENVELOPE_BYTES = 1 << 10;
 
     /** After skipping this much, a subscription lets the loop's other tasks run: no full connection would stop it. */
     private static final long SKIPPED_BYTES_PER_TURN = 512 << 10;
@@ -343,6 +348,7 @@ final class Delivery implements SharedTails.Subscriber {
     private boolean deliverEncoded(Piece piece, PartitionReading reading) {
         SharedPiece.Part part = sharesMessages(piece) ? piece.shared().partAt(reading.next()) : null;
         if (part == null
+                || !fits(part.message().response().getSerializedSize())
                 || !credit.covers(part.message().count(), part.message().payloadBytes())) {
             return false;
         }
@@ -383,6 +389,12 @@ final class Delivery implements SharedTails.Subscriber {
                     if (skippedInTurn >= SKIPPED_BYTES_PER_TURN && reader.isLastOfBatch()) {
                         break;
                     }
+                } else if (!stop && !fits(messageBytes + reader.sentBytesMax())) {
+                    if (messageBytes == 0) {
+                        throw tooLarge(reader, reading);
+                    }
+                    reader.close(piece.fetched()); // The next message begins with this record.
+                    break;
                 } else if (!stop) {
                     ReceivedRecord.Builder record = reader.record();
                     message.addRecords(record);
@@ -416,6 +428,20 @@ final class Delivery implements SharedTails.Subscriber {
                     reading,
                     reading.next() > from && reading.next() >= piece.fetched().highWatermark());
         }
+    }
+
+    private boolean fits(long recordsBytes) {
+        return recordsBytes + ENVELOPE_BYTES <= owner.messageBytesMax();
+    }
+
+    private LograftException tooLarge(PieceReader reader, PartitionReading reading) {
+        return new LograftException(
+                ErrorCode.RECORD_TOO_LARGE,
+                "the record of " + reading.partition() + " at offset " + reader.offset() + " needs a message of "
+                        + (reader.sentBytesMax() + ENVELOPE_BYTES)
+                        + " bytes, and max_message_bytes is " + owner.messageBytesMax()
+                        + "; raise it and your gRPC's limit on received messages, or resume at offset "
+                        + (reader.offset() + 1));
     }
 
     private void skip(PieceReader reader, PartitionReading reading) {

@@ -172,6 +172,11 @@ final class PieceReader {
         return cursor.recordBytes();
     }
 
+    /** An upper bound on the record's size in a message. */
+    long sentBytesMax() {
+        return cursor.recordBytes() + GatewayLimits.RECORD_OVERHEAD_BYTES * (1L + cursor.headerCount());
+    }
+
     boolean isLastOfBatch() {
         return !cursor.hasNext();
     }

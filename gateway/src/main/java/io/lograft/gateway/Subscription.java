@@ -58,6 +58,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private boolean halfClosed;
     private boolean readCommitted;
     private String rack = "";
+    private long messageBytesMax;
 
     Subscription(Gateway gateway, LoopGateway here, Link<SubscribeResponse> link, String host) {
         this.host = host;
@@ -110,6 +111,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
         topics = SubscribedTopics.of(start);
         filter = new RecordMatcher(start.getFilter());
         rack = start.getClientRack();
+        messageBytesMax = SubscriptionPlan.messageBytesMax(start);
         readCommitted = SubscriptionPlan.isReadCommitted(start);
         String malformed = SubscriptionPlan.malformed(start, topics);
         if (malformed == null && start.hasGroup()) {
@@ -276,6 +278,11 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     @Override
     public RecordMatcher filter() {
         return filter;
+    }
+
+    @Override
+    public long messageBytesMax() {
+        return messageBytesMax;
     }
 
     @Override

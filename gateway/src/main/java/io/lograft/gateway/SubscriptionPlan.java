@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 final class SubscriptionPlan {
     private static final long LOOKUP_TIMEOUT_MS = 10_000;
     private static final int RACK_CHARS_MAX = 249;
+    private static final int MESSAGE_BYTES_MIN = 1 << 20;
     private static final Position LATEST = Position.newBuilder().setLatest(true).build();
 
     private final TopicView topic;
@@ -66,6 +67,10 @@ final class SubscriptionPlan {
         return !start.getReadUncommitted();
     }
 
+    static long messageBytesMax(SubscribeStart start) {
+        return start.getMaxMessageBytes() == 0 ? Long.MAX_VALUE : Integer.toUnsignedLong(start.getMaxMessageBytes());
+    }
+
     /** Why a start is refused; null if it is not. */
     static String malformed(SubscribeStart start, SubscribedTopics topics) {
         if (start.getPartitionsCount() > GatewayLimits.PARTITIONS_MAX) {
@@ -74,6 +79,10 @@ final class SubscriptionPlan {
         }
         if (start.getClientRack().length() > RACK_CHARS_MAX) {
             return "client_rack has " + start.getClientRack().length() + " characters; allowed: " + RACK_CHARS_MAX;
+        }
+        if (messageBytesMax(start) < MESSAGE_BYTES_MIN) {
+            return "max_message_bytes is " + messageBytesMax(start) + "; allowed: " + MESSAGE_BYTES_MIN
+                    + " or more, or 0 for no limit";
         }
         if (start.getReadUncommitted()
                 && (start.getReadCommitted() || start.getGroup().getTransactional())) {

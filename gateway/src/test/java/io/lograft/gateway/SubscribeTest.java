@@ -458,6 +458,28 @@ class SubscribeTest {
         bench.nodes.forEach(FakeNode::onCommit);
     }
 
+    @Test
+    void aRecordAboveTheSubscribersLimitHasItsOwnError() {
+        BatchBuilder builder = new BatchBuilder(100, 4 << 20);
+        for (int bytes : List.of(200_000, 1_000_000, 10, 1 << 20, 10)) {
+            assertTrue(builder.tryAppend(1, null, new byte[bytes], List.of()));
+        }
+        bench.partition(topic, 0).append(builder.build(-1, (short) -1, -1));
+
+        var subscriber = subscribe(1, all().setMaxMessageBytes(1 << 20));
+
+        assertEquals(
+                List.of(0L, 1L, 2L),
+                records(subscriber, 0).stream().map(ReceivedRecord::getOffset).toList());
+        assertTrue(subscriber.heard.stream().allMatch(message -> message.getSerializedSize() <= 1 << 20));
+        assertEquals(ErrorCode.RECORD_TOO_LARGE, endOf(subscriber, 0));
+        assertEquals(3, ends(subscriber).get(0).getNextOffset());
+        assertEquals(5, count(subscribe(1, all())));
+        assertEquals(
+                ErrorCode.INVALID_REQUEST,
+                subscribe(1, all().setMaxMessageBytes(1_000)).closed.code());
+    }
+
     private void writeLarge(int partition, int count, int bytes) {
         for (int i = 0; i < count; i++) {
             append(bench.partition(topic, partition), i, bytes);

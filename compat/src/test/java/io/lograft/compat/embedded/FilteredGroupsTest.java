@@ -3,10 +3,13 @@ package io.lograft.compat.embedded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
@@ -15,8 +18,12 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
 import io.lograft.junit.LograftCluster;
 import io.lograft.proto.v1.Acknowledgement;
+import io.lograft.proto.v1.AlterQuotaRequest;
 import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.Position;
+import io.lograft.proto.v1.PullRequest;
+import io.lograft.proto.v1.QueueServiceGrpc;
+import io.lograft.proto.v1.QuotaEntity;
 import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.proto.v1.RecordFilter;
 import io.lograft.proto.v1.Records;
@@ -107,6 +114,50 @@ class FilteredGroupsTest extends TransactionFixture {
             consumer.subscribe(topics);
 
             assertEquals(List.of("eu1", "eu1"), pollUntil(consumer, () -> isAtEnd(consumer)));
+        }
+    }
+
+    @Test
+    void skippedRecordsCountAgainstTheConsumersQuota() throws Exception {
+        try (Producer producer = cluster.client().producer()) {
+            producer.send(new ProducerRecord(topic, new byte[500_000])).join();
+        }
+        AlterQuotaRequest.Builder quota = AlterQuotaRequest.newBuilder()
+                .setEntity(QuotaEntity.newBuilder().setUser("ANONYMOUS"));
+        cluster.admin()
+                .security()
+                .alterQuota(quota.clone().putSet("consumer_byte_rate", 1_000).build())
+                .join();
+        ManagedChannel channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers())
+                .usePlaintext()
+                .build();
+        try {
+            var stream = MessagingServiceGrpc.newBlockingV2Stub(channel)
+                    .withDeadlineAfter(LIMIT)
+                    .subscribe();
+            stream.write(SubscribeRequest.newBuilder()
+                    .setStart(SubscribeStart.newBuilder()
+                            .setTopic(topic)
+                            .setFilter(EU)
+                            .setStart(Position.newBuilder().setEarliest(true)))
+                    .build());
+            long skipped = 0;
+            while (skipped < 500_000) {
+                skipped += stream.read().getSkipped().getBytes();
+            }
+
+            PullRequest pull =
+                    PullRequest.newBuilder().setQueue(topic).setTopic(topic).build();
+            StatusRuntimeException refused = assertThrows(
+                    StatusRuntimeException.class,
+                    () -> QueueServiceGrpc.newBlockingStub(channel).pull(pull));
+            assertEquals(Status.Code.RESOURCE_EXHAUSTED, refused.getStatus().getCode(), refused::toString);
+        } finally {
+            channel.shutdownNow();
+            cluster.admin()
+                    .security()
+                    .alterQuota(quota.addRemove("consumer_byte_rate").build())
+                    .join();
         }
     }
 

@@ -525,7 +525,7 @@ class StubConventionsTest extends TransactionFixture {
     }
 
     private PublishRequest.Builder identified(String value) {
-        return request(value).setProducer(producer());
+        return request().addRecords(record(value).setMessageId(value));
     }
 
     private static PublishRecord.Builder record(String value) {

@@ -113,7 +113,7 @@ class TierChangesTest {
                 "", cluster.run(AddPartitions::decide, grow.build()).getError().getMessage());
         assertTrue(
                 cluster.image().topic("t").partitions().stream().noneMatch(partition -> partition.hasReplicaOn(other)));
-        assertTrue(AddPartitions.decide(cluster.image(), grow.setName("wide").build(), Set.of())
+        assertTrue(AddPartitions.decide(cluster.image(), grow.setName("wide").build(), Set.of(), 0)
                 .reply()
                 .getError()
                 .getMessage()

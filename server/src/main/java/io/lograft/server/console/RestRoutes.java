@@ -113,7 +113,7 @@ final class RestRoutes implements WebApplication.Routes {
         @Override
         public <Q extends Message, P extends Message> CompletableFuture<P> call(CallType<Q, P> type, Q request) {
             CompletableFuture<P> result = new CompletableFuture<>();
-            port.call(user, type, request, CALL_LIMIT_MS, loop, new CallHandler<>() {
+            port.call(user, () -> false, type, request, CALL_LIMIT_MS, loop, new CallHandler<>() {
                 @Override
                 public void onReply(P response) {
                     Error error = Messages.errorOf(response);

@@ -11,6 +11,7 @@ import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
+import io.lograft.dataplane.api.IndexLimits;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
@@ -101,7 +102,17 @@ final class SimBroker {
         List<SimBroker> brokers = new ArrayList<>();
         for (int id = 1; id <= count; id++) {
             DataPlaneOptions options = new DataPlaneOptions(
-                    id, 1_500, 400, 100, TinyController.SESSION_MS, 16 << 10, 4 << 10, 64 << 10, 1 << 20, 2);
+                    id,
+                    1_500,
+                    400,
+                    100,
+                    TinyController.SESSION_MS,
+                    16 << 10,
+                    4 << 10,
+                    64 << 10,
+                    1 << 20,
+                    2,
+                    IndexLimits.of(16 << 20));
             brokers.add(new SimBroker(scheduler, network, id, loopCount, options, plans));
         }
         return brokers;

@@ -95,11 +95,11 @@ class AccessMatrixIT {
         user = cluster.withCertificate(USER);
         anonymous = cluster.anonymous();
         orders = cluster.nodes.createTopic("orders", 1).id();
+        cluster.nodes.createTopic("orders-old", 1);
         cluster.nodes
                 .admin()
                 .alterConfig(ConfigTarget.topic("orders-old"), Map.of("key.index.enable", "true"), List.of())
                 .join();
-        cluster.nodes.createTopic("orders-old", 1);
         cluster.nodes
                 .admin()
                 .schemas()

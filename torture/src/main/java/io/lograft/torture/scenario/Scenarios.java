@@ -18,6 +18,7 @@ import io.lograft.torture.scenario.disk.WipedVoter;
 import io.lograft.torture.scenario.group.GroupRaces;
 import io.lograft.torture.scenario.group.HostileMembers;
 import io.lograft.torture.scenario.harness.Scenario;
+import io.lograft.torture.scenario.key.ConditionalAppends;
 import io.lograft.torture.scenario.network.BrokenConnections;
 import io.lograft.torture.scenario.network.IsolatedLeader;
 import io.lograft.torture.scenario.network.LostController;
@@ -107,6 +108,7 @@ public final class Scenarios {
             new GroupRaces(),
             new Transactions(),
             new Queues(),
+            new ConditionalAppends(),
             new Everything(),
             new HostileMembers(),
             new HostilePeers(),

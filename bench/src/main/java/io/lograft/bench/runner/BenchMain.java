@@ -4,6 +4,8 @@ import io.lograft.bench.compare.CompareCommand;
 import io.lograft.bench.compare.ScaleCommand;
 import io.lograft.bench.connect.ConnectCommand;
 import io.lograft.bench.group.GroupsCommand;
+import io.lograft.bench.key.PublishCost;
+import io.lograft.bench.key.ReadLatency;
 import io.lograft.bench.link.LinksCommand;
 import io.lograft.bench.log.LogBench;
 import io.lograft.bench.node.NodeLoad;
@@ -27,6 +29,12 @@ public final class BenchMain {
             Map.entry("compare", CompareCommand::new),
             Map.entry("connect", ConnectCommand::new),
             Map.entry("groups", GroupsCommand::new),
+            Map.entry(
+                    "keys",
+                    () -> group(
+                            "Measure message IDs and the key index on three nodes.",
+                            new PublishCost(),
+                            new ReadLatency())),
             Map.entry("links", LinksCommand::new),
             Map.entry("log", LogBench::new),
             Map.entry("node", NodeLoad::new),

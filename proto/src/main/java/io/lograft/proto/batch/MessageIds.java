@@ -32,6 +32,11 @@ public final class MessageIds {
         batch.setProducer(BatchLayout.NO_PRODUCER_ID, STAMPED_EPOCH, (int) secondOf(appendedMs));
     }
 
+    /** Makes a stamped batch an ordinary one, whose IDs do not count. */
+    public static void removeStamp(RecordBatch batch) {
+        batch.setProducer(BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE);
+    }
+
     public static boolean isStamped(RecordBatch batch) {
         return batch.producerEpoch() == STAMPED_EPOCH && !batch.hasProducerId();
     }

@@ -57,7 +57,7 @@ public final class LinkChanges {
         List<MetadataRecord> records = switch (change.getChangeCase()) {
             case ALTER -> mirrors.alter(altered(link, change.getAlter()), change.getAlter());
             case DELETE -> mirrors.deleteLink(change.getDelete().getDeleteTopics());
-            case FOLLOW -> mirrors.follow(change.getFollow(), request.random(), request.fullBrokers());
+            case FOLLOW -> mirrors.follow(change.getFollow(), request.random(), request.fullBrokers(), request.nowMs());
             case HOLD -> mirrors.hold(change.getHold());
             case ADOPT -> mirrors.adopt(change.getAdopt(), request.random(), request.fullBrokers());
             case PROMOTE -> mirrors.promote(change.getPromote(), request.nowMs());

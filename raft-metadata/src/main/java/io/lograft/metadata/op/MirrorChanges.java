@@ -100,7 +100,7 @@ final class MirrorChanges {
         return records();
     }
 
-    List<MetadataRecord> follow(SourceTopic source, TopicId newId, Set<Integer> fullBrokers) {
+    List<MetadataRecord> follow(SourceTopic source, TopicId newId, Set<Integer> fullBrokers, long nowMs) {
         TopicImage topic = image.topic(source.getName());
         if (topic == null) {
             return link.getPromotedList().contains(source.getName())
@@ -121,7 +121,7 @@ final class MirrorChanges {
                     .setPartitions(source.getPartitions())
                     .build();
             return LinkChanges.recordsOf(
-                    AddPartitions.grow(image, more, fullBrokers, 0), AddPartitionsResponse::getError);
+                    AddPartitions.grow(image, more, fullBrokers, nowMs), AddPartitionsResponse::getError);
         }
         return MirroredSettings.follow(image, topic, source);
     }

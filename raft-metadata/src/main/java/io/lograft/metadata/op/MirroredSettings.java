@@ -45,13 +45,15 @@ public final class MirroredSettings {
      *
      * @param explicit the names of those that are not the source's defaults
      */
-    public static Map<String, String> select(Map<String, String> values, Set<String> explicit) {
+    public static Map<String, String> select(ClusterImage image, Map<String, String> values, Set<String> explicit) {
         Map<String, String> selected = new TreeMap<>(values);
         selected.entrySet()
                 .removeIf(setting -> !ALWAYS.contains(setting.getKey())
                         && !(explicit.contains(setting.getKey())
                                 && isFollowed(setting.getKey())
-                                && problem(setting.getKey(), setting.getValue()).isEmpty()));
+                                && problem(setting.getKey(), setting.getValue()).isEmpty()
+                                && KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, Map.ofEntries(setting))
+                                        .done()));
         return selected;
     }
 

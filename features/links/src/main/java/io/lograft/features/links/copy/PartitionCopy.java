@@ -9,8 +9,10 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.MirrorLogs;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
+import io.lograft.proto.batch.MessageIds;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.internal.v1.LeaderProgress;
 import io.lograft.proto.metadata.v1.PartitionMirror;
@@ -292,6 +294,10 @@ final class PartitionCopy {
                 return onTaken(fetched, askedAtMs);
             }
             requireCopyable(batches);
+            if (cluster.image().level().number() < FeatureLevel.CHECKED_APPENDS) {
+                // Stamps would reach the producer snapshots, which an older release could then not read.
+                batches.stream().filter(MessageIds::isStamped).forEach(MessageIds::removeStamp);
+            }
             boolean mayLackMarkers = sourceStart <= tail.end()
                     && !tail.open().isEmpty()
                     && SourceBatches.lackBatches(batches, tail.end());

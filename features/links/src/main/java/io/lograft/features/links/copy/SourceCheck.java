@@ -128,7 +128,7 @@ final class SourceCheck {
     }
 
     private CompletableFuture<?> checkTopic(Source.Topic topic, Source.@Nullable Settings settings) {
-        SourceTopic copy = TopicSync.copyOf(topic, settings);
+        SourceTopic copy = TopicSync.copyOf(cluster.image(), topic, settings);
         Source.Settings known = Objects.requireNonNull(settings);
         known.explicit()
                 .forEach(name -> MirroredSettings.problem(name, known.values().getOrDefault(name, ""))

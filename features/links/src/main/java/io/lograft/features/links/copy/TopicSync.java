@@ -3,6 +3,7 @@ package io.lograft.features.links.copy;
 import io.lograft.base.Chunks;
 import io.lograft.base.LoopFutures;
 import io.lograft.broker.request.Messages;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
 import io.lograft.metadata.op.MirroredSettings;
@@ -39,7 +40,7 @@ record TopicSync(LocalCluster cluster, Source source, String link) {
                                         () -> follow(topic, settings.get(topic.name()))))));
     }
 
-    static SourceTopic copyOf(Source.Topic topic, Source.@Nullable Settings settings) {
+    static SourceTopic copyOf(ClusterImage image, Source.Topic topic, Source.@Nullable Settings settings) {
         if (settings == null || !topic.readable()) {
             throw LinkChanges.refused(
                     "the link may not read it, or its settings; allow Read and DescribeConfigs at the source");
@@ -48,12 +49,13 @@ record TopicSync(LocalCluster cluster, Source source, String link) {
                 .setName(topic.name())
                 .setId(topic.id())
                 .setPartitions(topic.partitions())
-                .putAllConfigs(MirroredSettings.select(settings.values(), settings.explicit()))
+                .putAllConfigs(MirroredSettings.select(image, settings.values(), settings.explicit()))
                 .build();
     }
 
     private CompletableFuture<Void> follow(Source.Topic topic, Source.@Nullable Settings settings) {
-        LinkChange.Builder follow = LinkChange.newBuilder().setName(link).setFollow(copyOf(topic, settings));
+        LinkChange.Builder follow =
+                LinkChange.newBuilder().setName(link).setFollow(copyOf(cluster.image(), topic, settings));
         TopicImage local = cluster.image().topic(topic.name());
         if (local == null && LinkChanges.hasEffect(cluster.image(), follow.build())) {
             // The source adopts the copy after its promotion only if that has the higher generation.

@@ -117,7 +117,7 @@ final class LinkedCluster implements Net {
     /** Creates a topic at the source, and its copy here. */
     TopicId mirror(String name, long endOffset) {
         change(LinkChange.newBuilder()
-                .setFollow(TopicSync.copyOf(source.create(name, 1), new Source.Settings(Map.of(), Set.of()))));
+                .setFollow(TopicSync.copyOf(image(), source.create(name, 1), new Source.Settings(Map.of(), Set.of()))));
         report(name, endOffset);
         return image().topic(name).id();
     }

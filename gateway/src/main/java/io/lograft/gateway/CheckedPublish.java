@@ -77,9 +77,7 @@ final class CheckedPublish implements CheckedUnit.Outcome {
 
     void send() {
         pending.forEach((partition, all) -> {
-            List<CheckedUnit.Entry> entries = decided.isEmpty()
-                    ? all
-                    : all.stream().filter(entry -> !decided.get(entry.index())).toList();
+            List<CheckedUnit.Entry> entries = decided.isEmpty() ? all : undecided(all);
             if (entries.isEmpty()) {
                 return;
             }
@@ -95,6 +93,22 @@ final class CheckedPublish implements CheckedUnit.Outcome {
             }
         });
         pending.clear();
+    }
+
+    /** The condition of a repeat that was found in another partition still guards the records that have none. */
+    private List<CheckedUnit.Entry> undecided(List<CheckedUnit.Entry> all) {
+        AppendCondition guard = all.stream()
+                .filter(entry -> decided.get(entry.index()))
+                .map(CheckedUnit.Entry::condition)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        return all.stream()
+                .filter(entry -> !decided.get(entry.index()))
+                .map(entry -> entry.condition() != null
+                        ? entry
+                        : new CheckedUnit.Entry(entry.index(), entry.record(), entry.ownId(), guard))
+                .toList();
     }
 
     /** The partition counts by which IDs that are still in the window may have been placed. Throws if the request cannot be served. */

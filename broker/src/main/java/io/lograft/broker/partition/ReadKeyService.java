@@ -66,6 +66,11 @@ public record ReadKeyService(DataPlane dataPlane, MemoryPool responses)
         }
 
         @Override
+        public void onSkipped(long bytes) {
+            request.skipped(bytes);
+        }
+
+        @Override
         public void onRecords(ReadKeyResponse result) {
             request.transferred(result.getSerializedSize());
             answer(ReadPartitionKeyResponse.newBuilder().setResult(result));

@@ -258,6 +258,29 @@ class StubKeysTest extends TransactionFixture {
     }
 
     @Test
+    void aRecordThatAnotherKeysTransactionHidesIsNoConflict() {
+        configure("key.index.enable", "true");
+        try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord(topic, "other".getBytes(UTF_8), new byte[1]).withPartition(0))
+                    .join();
+            assertEquals(
+                    1, messaging(event("a").setExpectedKeyOffset(-1)).get(0).getOffset());
+
+            assertEquals(List.of(), offsets(readKey(query())));
+            assertEquals(
+                    ERROR_CODE_TRANSACTION_PENDING,
+                    publish(0, event("b").setExpectedKeyOffset(-1))
+                            .get(0)
+                            .getError()
+                            .getCode());
+            assertEquals(2, messaging(event("c").setExpectedKeyOffset(1)).get(0).getOffset());
+            producer.abortTransaction();
+        }
+    }
+
+    @Test
     void aStreamKeepsItsOrderAmongRecordsWithAndWithoutIds() {
         List<PublishStatus> statuses = new CopyOnWriteArrayList<>();
         StreamObserver<PublishStreamRequest> stream = MessagingServiceGrpc.newStub(channels.get(0))

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.index;
 
+import io.lograft.base.Rng;
 import io.lograft.dataplane.log.DerivedFiles;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.keys.KeyFile;
@@ -27,6 +28,7 @@ public final class KeyIndex implements KeyTable.Owner {
     final ReplicaLog log;
     final IndexResources resources;
     private final KeyDirectory directory;
+    private final Rng rng;
     private final Runnable onProgress;
     private final List<LongConsumer> watchers = new ArrayList<>();
 
@@ -41,6 +43,7 @@ public final class KeyIndex implements KeyTable.Owner {
         this.log = log;
         this.resources = resources;
         this.directory = new KeyDirectory(place, resources.loop);
+        this.rng = place.rng();
         this.onProgress = onProgress;
     }
 
@@ -145,6 +148,10 @@ public final class KeyIndex implements KeyTable.Owner {
                 this,
                 chain.isEmpty() ? 0 : chain.get(0).generation(),
                 chain));
+        // How many entries the last build had is not stored. By chance, a rebuild comes equally often however many
+        // restarts there are.
+        rebuildAtEntries -= Math.floorMod(
+                rng.nextLong(), 1 + chain.stream().mapToLong(KeyFile::entries).sum());
         onProgress();
     }
 

@@ -6,6 +6,7 @@ import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ public final class KeySearch {
     public interface Visitor {
         /** False ends the search without a further call. */
         boolean isWanted();
+
+        /** Reports each batch that is read, whether or not it has the key. */
+        void onBatch(int bytes);
 
         /** Gets a batch's records in ascending order, and returns false to end the search. */
         boolean onRecord(RecordCursor record);
@@ -93,6 +97,7 @@ public final class KeySearch {
                 from,
                 to,
                 latest,
+                visitor::isWanted,
                 found -> {
                     hints = found;
                     run();
@@ -124,7 +129,9 @@ public final class KeySearch {
         void begin() {
             start(log.inTailCache(offset), index.resources.searches, () -> {
                 stableOffset = log.lastStableOffset(log.highWatermark());
-                if (offset < stableOffset) {
+                if (!visitor.isWanted()) {
+                    onBatches(List.of(), offset);
+                } else if (offset < stableOffset) {
                     log.readCommitted(offset, stableOffset, 1, this);
                 } else {
                     log.read(offset, log.endOffset(), 1, this);
@@ -134,10 +141,14 @@ public final class KeySearch {
 
         @Override
         boolean accept(RecordBatch batch) {
+            if (!visitor.isWanted()) {
+                return false;
+            }
             if (batch.nextOffset() <= offset) {
                 return true;
             }
             read = true;
+            visitor.onBatch(batch.sizeInBytes());
             if (batch.baseOffset() <= offset && !batch.isControl()) {
                 visit(batch);
             }

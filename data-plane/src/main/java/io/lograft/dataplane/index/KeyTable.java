@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -160,8 +161,15 @@ final class KeyTable implements LogScan.Target {
         return true;
     }
 
-    /** Finds the first hints from {@code from} to below {@code to}, which must not exceed {@link #endOffset}. May answer at once. */
-    void find(long hash, long from, long to, boolean descending, Consumer<Hints> then, Consumer<IOException> failed) {
+    /** Finds the first hints from {@code from} to below {@code to}, which must not exceed {@link #endOffset}. May answer at once, and need not once it is not wanted. */
+    void find(
+            long hash,
+            long from,
+            long to,
+            boolean descending,
+            BooleanSupplier wanted,
+            Consumer<Hints> then,
+            Consumer<IOException> failed) {
         long split = unwrittenStart();
         if (descending ? to > split : from >= split) {
             List<Long> found = new ArrayList<>();
@@ -177,20 +185,22 @@ final class KeyTable implements LogScan.Target {
         }
         List<KeyFile> searched = new ArrayList<>(files);
         long end = Math.min(to, split);
-        resources.searches.take(() -> directory.read(
-                () -> findInFiles(searched, hash, from, end, descending),
-                hints -> {
-                    resources.searches.release();
-                    then.accept(hints);
-                },
-                failure -> {
-                    resources.searches.release();
-                    if (dropIfUnusable(failure)) {
-                        then.accept(new Hints(new ArrayDeque<>(), descending ? to : from));
-                    } else {
-                        failed.accept(failure);
-                    }
-                }));
+        resources.searches.take(
+                wanted,
+                () -> directory.read(
+                        () -> findInFiles(searched, hash, from, end, descending),
+                        hints -> {
+                            resources.searches.release();
+                            then.accept(hints);
+                        },
+                        failure -> {
+                            resources.searches.release();
+                            if (dropIfUnusable(failure)) {
+                                then.accept(new Hints(new ArrayDeque<>(), descending ? to : from));
+                            } else {
+                                failed.accept(failure);
+                            }
+                        }));
     }
 
     /** On a worker. Backwards, the newest file with a hint nearly always has the record. */

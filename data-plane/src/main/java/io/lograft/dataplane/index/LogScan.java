@@ -113,7 +113,8 @@ final class LogScan {
             if (wanted < batch.nextOffset()) {
                 target.accept(batch, cursor);
             }
-            return true;
+            // An index may have taken only a part of the batch.
+            return target.wantedOffset() >= batch.nextOffset();
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.lograft.dataplane.index;
 
 import io.lograft.base.EventLoop;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 
 /** Limits how many tasks of one loop are in progress at once. The others wait in order. Owned by that loop. */
 final class Turns {
@@ -22,6 +23,17 @@ final class Turns {
         }
         free--;
         task.run();
+    }
+
+    /** Drops the task if it is no longer wanted when its turn comes. */
+    void take(BooleanSupplier wanted, Runnable task) {
+        take(() -> {
+            if (wanted.getAsBoolean()) {
+                task.run();
+            } else {
+                release();
+            }
+        });
     }
 
     void release() {

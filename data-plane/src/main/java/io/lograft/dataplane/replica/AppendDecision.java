@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.dataplane.index.IdWindow;
 import io.lograft.dataplane.index.MessageId;
+import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.AppendChecks;
@@ -15,9 +16,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ final class AppendDecision {
 
     private final Map<ByteBuffer, Long> newKeys = new HashMap<>();
     private long endOffset;
+
+    /** The first offset of the oldest open transaction, from which readers see nothing yet. */
+    private long hiddenFrom;
 
     AppendDecision(RecordBatch batch, AppendChecks checks, MessageId.Reader reader) {
         int count = batch.recordCount();
@@ -73,8 +77,11 @@ final class AppendDecision {
         return conditionKeys;
     }
 
-    AppendVerdict decide(long logEndOffset, IdWindow window, @Nullable LastOffsets lastOffsets, int partitionCount) {
-        endOffset = logEndOffset;
+    AppendVerdict decide(
+            ReplicaLog log, IdWindow window, Function<ByteBuffer, LastOffsets.Last> lastOffsets, int partitionCount) {
+        endOffset = log.endOffset();
+        long stableOffset = log.lastStableOffset(endOffset);
+        hiddenFrom = stableOffset < endOffset ? stableOffset : Long.MAX_VALUE;
         int first = 0;
         for (int count : checks.getUnitRecordsList()) {
             new Unit(first, first + count).decide(window, lastOffsets, partitionCount);
@@ -110,7 +117,7 @@ final class AppendDecision {
             this.end = end;
         }
 
-        void decide(IdWindow window, @Nullable LastOffsets lastOffsets, int partitionCount) {
+        void decide(IdWindow window, Function<ByteBuffer, LastOffsets.Last> lastOffsets, int partitionCount) {
             for (int i = first; i < end; i++) {
                 place(i, window);
             }
@@ -158,7 +165,7 @@ final class AppendDecision {
         }
 
         /** A duplicate has met its conditions already. But they also guard the unit's new records that have none of their own. */
-        private AppendRefusal.@Nullable Builder failedCondition(@Nullable LastOffsets lastOffsets) {
+        private AppendRefusal.@Nullable Builder failedCondition(Function<ByteBuffer, LastOffsets.Last> lastOffsets) {
             boolean guardsOthers = IntStream.range(first, end).anyMatch(i -> kept.get(i) && conditions[i] == null);
             for (int i = first; i < end; i++) {
                 AppendCondition condition = conditions[i];
@@ -172,7 +179,7 @@ final class AppendDecision {
         }
 
         private AppendRefusal.@Nullable Builder check(
-                int i, AppendCondition condition, @Nullable LastOffsets lastOffsets) {
+                int i, AppendCondition condition, Function<ByteBuffer, LastOffsets.Last> lastOffsets) {
             if (condition.hasExpectedEndOffset() && condition.getExpectedEndOffset() != endOffset) {
                 return conflict(
                         i,
@@ -188,11 +195,21 @@ final class AppendDecision {
                 return refusal(
                         i, ErrorCode.INVALID_REQUEST, "the record has expected_key_offset and no key; give it one");
             }
-            LastOffsets.Last last = Objects.requireNonNull(lastOffsets).of(key);
-            if (last.problem != null && !newKeys.containsKey(key)) {
-                return refusal(i, last.problem.code(), "the record was not written: " + last.problem.getMessage());
+            LastOffsets.Last last = lastOffsets.apply(key);
+            if (last.problem() != null && !newKeys.containsKey(key)) {
+                return refusal(
+                        i,
+                        last.problem().code(),
+                        "the record was not written: " + last.problem().getMessage());
             }
-            long actual = newKeys.getOrDefault(key, last.offset);
+            long actual = newKeys.getOrDefault(key, last.offset());
+            if (actual != condition.getExpectedKeyOffset() && actual >= hiddenFrom) {
+                return refusal(
+                        i,
+                        ErrorCode.TRANSACTION_PENDING,
+                        "the record was not written: the key's last record, at offset " + actual
+                                + ", cannot be read while the transaction at offset " + hiddenFrom + " is open; retry");
+            }
             return actual == condition.getExpectedKeyOffset()
                     ? null
                     : conflict(

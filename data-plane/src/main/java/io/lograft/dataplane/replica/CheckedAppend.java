@@ -1,6 +1,7 @@
 package io.lograft.dataplane.replica;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.dataplane.api.CheckedProduce;
 import io.lograft.dataplane.index.IdWindow;
 import io.lograft.dataplane.index.KeyIndex;
@@ -16,6 +17,7 @@ import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.AppendVerdict;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +32,9 @@ final class CheckedAppend extends IndexTasks.Task {
     /** The leader's appends. */
     interface Leader {
         int epoch();
+
+        /** An append shows by its commit that the leader still leads, but a refusal alone does not. */
+        boolean mayBeReplaced();
 
         void append(PendingProduce produce, Function<ByteBuffer, AppendResult> write);
 
@@ -66,8 +71,23 @@ final class CheckedAppend extends IndexTasks.Task {
             decision = new AppendDecision(RecordBatch.of(produce.batch()), checked.checks(), ids.reader());
         }
         if (decision.keys().isEmpty() || knowsLastOffsets(decision.keys())) {
-            decide(decision, ids);
+            decide(decision, key -> Objects.requireNonNull(lastOffsets).of(key).orElseThrow());
         }
+    }
+
+    /** Refuses only the units whose keys are still unknown, so that the other callers in the batch are not held up. */
+    @Override
+    void onSlow(String why) {
+        LastOffsets searches = lastOffsets;
+        KeyIndex index = tasks.indexes.keys();
+        if (decision == null || !tasks.indexes.ids().catchUp() || (searches != null && searches.hasAdvanced())) {
+            return;
+        }
+        LastOffsets known = searches != null && searches.index == index && searches.index.catchUp(log.endOffset())
+                ? searches
+                : null;
+        LastOffsets.Last unknown = new LastOffsets.Last(-1, new LograftException(ErrorCode.THROTTLED, why + "; retry"));
+        decide(decision, key -> known == null ? unknown : known.of(key).orElse(unknown));
     }
 
     private boolean knowsLastOffsets(Set<ByteBuffer> keys) {
@@ -86,12 +106,19 @@ final class CheckedAppend extends IndexTasks.Task {
         return lastOffsets.search() && isWanted();
     }
 
-    private void decide(AppendDecision decided, IdWindow ids) {
+    private void decide(AppendDecision decided, Function<ByteBuffer, LastOffsets.Last> lastOfKey) {
+        IdWindow ids = tasks.indexes.ids();
         long endOffset = log.endOffset();
-        AppendVerdict verdict = decided.decide(endOffset, ids, lastOffsets, checked.partitionCount());
+        AppendVerdict verdict = decided.decide(log, ids, lastOfKey, checked.partitionCount());
         BitSet kept = decided.kept();
         if (!kept.isEmpty() && !ids.reserve(kept.cardinality())) {
             retryLater(ids.full());
+            return;
+        }
+        if (kept.isEmpty() && verdict.getRefusalsCount() > 0 && leader.mayBeReplaced()) {
+            fail(
+                    ErrorCode.NOT_LEADER,
+                    "this leader has lost the controller, and another may have later records; retry");
             return;
         }
         end();

@@ -56,6 +56,9 @@ final class IndexTasks {
 
         abstract void onFailed(ErrorCode code, String message);
 
+        /** The request is slow for this reason. It may now end with the part that it knows. */
+        abstract void onSlow(String why);
+
         final void start() {
             step();
             if (!ended) {
@@ -112,10 +115,12 @@ final class IndexTasks {
         private void checkLater() {
             long leftMs = deadlineMs - tasks.loop.clock().monotonicMs();
             timer = tasks.loop.schedule(Math.max(0, Math.min(leftMs, INDEX_WAIT_MS)), () -> {
-                if (awaited != null) {
-                    retryLater(awaited.get());
-                } else if (leftMs <= INDEX_WAIT_MS) {
-                    retryLater("the key's records could not be read in time from the disk or from tiered storage");
+                String why = awaited != null
+                        ? awaited.get()
+                        : "the key's records could not be read in time from the disk or from tiered storage";
+                onSlow(why);
+                if (ended || awaited != null || leftMs <= INDEX_WAIT_MS) {
+                    retryLater(why);
                 } else {
                     checkLater();
                 }

@@ -29,6 +29,7 @@ final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
     private long from;
     private long to;
     private long bytes;
+    private long readBytes;
 
     KeyRead(IndexTasks tasks, ReadKeyRequest query, KeyReply reply) {
         super(tasks, tasks.loop.clock().monotonicMs() + query.getTimeoutMs());
@@ -53,6 +54,11 @@ final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
         } else {
             new KeySearch(index, query.getKey().toByteArray(), from, to, query.getLatestOnly(), this).run();
         }
+    }
+
+    @Override
+    public void onBatch(int batchBytes) {
+        readBytes += batchBytes;
     }
 
     @Override
@@ -112,6 +118,21 @@ final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
         }
         end();
         reply.onRecords(result.build());
+    }
+
+    @Override
+    void end() {
+        super.end();
+        reply.onSkipped(Math.max(0, readBytes - bytes));
+    }
+
+    @Override
+    void onSlow(String why) {
+        int count = result.getRecordsCount();
+        if (count > 0 && !query.getLatestOnly()) {
+            result.setNextOffset(result.getRecords(count - 1).getOffset() + 1);
+            onEnd(false);
+        }
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.lograft.proto.batch.RecordCursor;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -20,14 +20,23 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class LastOffsets {
-    /** The result of one key's search. */
-    final class Last implements KeySearch.Visitor {
-        /** -1 if the key has no record. */
-        long offset = -1;
+    /**
+     * The result of one key's search.
+     *
+     * @param offset -1 if the key has no record
+     * @param problem why the offset is not known, if that concerns only this key
+     */
+    record Last(long offset, @Nullable LograftException problem) {}
 
-        /** Why the offset is not known, if that concerns only this key. */
-        @Nullable
-        LograftException problem;
+    private final class Search implements KeySearch.Visitor {
+        private long offset = -1;
+        private @Nullable LograftException problem;
+        private boolean done;
+
+        @Override
+        public void onBatch(int bytes) {
+            advanced = true;
+        }
 
         @Override
         public boolean isWanted() {
@@ -42,6 +51,8 @@ final class LastOffsets {
 
         @Override
         public void onEnd(boolean missed) {
+            done = true;
+            advanced = true;
             if (--searching == 0 && !starting) {
                 task.step();
             }
@@ -61,10 +72,11 @@ final class LastOffsets {
     final KeyIndex index;
     private final IndexTasks.Task task;
     private final Set<ByteBuffer> keys;
-    private final Map<Long, Map<ByteBuffer, Last>> byHash = new HashMap<>();
+    private final Map<Long, Map<ByteBuffer, Search>> byHash = new HashMap<>();
     private final LongConsumer watcher = byHash::remove;
     private int searching;
     private boolean starting;
+    private boolean advanced;
 
     /** The keys wrap whole arrays. */
     LastOffsets(KeyIndex index, IndexTasks.Task task, Set<ByteBuffer> keys) {
@@ -78,7 +90,7 @@ final class LastOffsets {
     boolean search() {
         starting = true;
         for (ByteBuffer key : keys) {
-            Last last = new Last();
+            Search last = new Search();
             if (known(key).putIfAbsent(key, last) == null) {
                 searching++;
                 new KeySearch(index, bytes(key), 0, task.tasks.log.endOffset(), true, last).run();
@@ -88,15 +100,25 @@ final class LastOffsets {
         return searching == 0;
     }
 
-    Last of(ByteBuffer key) {
-        return Objects.requireNonNull(known(key).get(key));
+    /** Empty while the key's search has not ended. The index must be at the log's end. */
+    Optional<Last> of(ByteBuffer key) {
+        return Optional.ofNullable(known(key).get(key))
+                .filter(search -> search.done)
+                .map(search -> new Last(search.offset, search.problem));
+    }
+
+    /** Whether any search has got further since the last call. */
+    boolean hasAdvanced() {
+        boolean has = advanced;
+        advanced = false;
+        return has;
     }
 
     void close() {
         index.unwatch(watcher);
     }
 
-    private Map<ByteBuffer, Last> known(ByteBuffer key) {
+    private Map<ByteBuffer, Search> known(ByteBuffer key) {
         return byHash.computeIfAbsent(KeyIndex.hash(bytes(key)), hash -> new HashMap<>(2));
     }
 

@@ -263,6 +263,11 @@ final class LeaderAppends implements CheckedAppend.Leader {
     }
 
     @Override
+    public boolean mayBeReplaced() {
+        return context.mayBeFenced();
+    }
+
+    @Override
     public int epoch() {
         return leaderEpoch;
     }

@@ -127,6 +127,10 @@ public final class BatchValidator {
         if (producerId < BatchLayout.NO_PRODUCER_ID) {
             return BatchCheck.invalid("the batch has producer id " + producerId + "; it must be -1 (none) or more");
         }
+        if (MessageIds.isStamped(batch)) {
+            return BatchCheck.invalid("the batch has no producer id and the producer epoch " + batch.producerEpoch()
+                    + ", which only brokers set; use -1");
+        }
         if (producerId >= 0 && (batch.producerEpoch() < 0 || batch.baseSequence() < 0)) {
             return BatchCheck.invalid("the batch has producer id " + producerId + " with epoch " + batch.producerEpoch()
                     + " and sequence " + batch.baseSequence() + "; both must be 0 or more");

@@ -49,6 +49,7 @@ class BatchValidatorTest {
         refused(ErrorCode.INVALID_BATCH, "producer id -2", batch -> batch.setProducer(-2, (short) 0, 0));
         refused(ErrorCode.INVALID_BATCH, "sequence -1", batch -> batch.setProducer(5, (short) 0, -1));
         refused(ErrorCode.INVALID_BATCH, "epoch -1", batch -> batch.setProducer(5, (short) -1, 0));
+        refused(ErrorCode.INVALID_BATCH, "only brokers", batch -> MessageIds.stamp(batch, 0));
         refused(ErrorCode.CORRUPT_BATCH, "CRC", batch -> batch.buffer().put(70, (byte) 99));
     }
 

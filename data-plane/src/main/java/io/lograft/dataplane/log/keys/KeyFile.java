@@ -71,7 +71,11 @@ public record KeyFile(
     private static KeyFile read(Disk disk, Path path) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         try (DiskFile file = disk.openForRead(path)) {
-            WholeFile.readFully(file, header, 0, path);
+            try {
+                WholeFile.readFully(file, header, 0, path);
+            } catch (IOException unreadable) {
+                throw new CorruptFileException(path, 0, "the header cannot be read: " + unreadable.getMessage());
+            }
         }
         FileFormat.check(header.flip(), FileFormat.KEYS_MAGIC, path);
         return new KeyFile(

@@ -15,7 +15,7 @@ public final class KeyFileReader implements AutoCloseable {
     /** After so many estimates, a search bisects: one frequent key makes the hashes uneven. */
     private static final int ESTIMATES_MAX = 4;
 
-    /** A file that is missing or damaged. */
+    /** A file that is missing, damaged or unreadable. */
     public static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -101,8 +101,11 @@ public final class KeyFileReader implements AutoCloseable {
         if (number != loaded) {
             try {
                 read(number);
-            } catch (CorruptFileException | NoSuchFileException unusable) {
-                throw new UnusableException(source, unusable);
+            } catch (IOException failure) {
+                // A file that cannot be opened for now, as when handles are short, is not damaged.
+                throw file != null || failure instanceof NoSuchFileException
+                        ? new UnusableException(source, failure)
+                        : failure;
             }
             loaded = number;
         }

@@ -7,6 +7,9 @@ import java.util.List;
 
 /** Whether a log is to be compacted, and how far. Pure; the rules are Kafka's. */
 final class CompactionChoice {
+    /** A leader whose clock was further ahead than this does not hold up compaction with its stamps. */
+    private static final long CLOCK_SLACK_MS = 3_600_000;
+
     private CompactionChoice() {}
 
     /** The segments that a pass takes, from the log's first one on; none if a pass is not worth it, or not allowed. */
@@ -49,7 +52,9 @@ final class CompactionChoice {
                     segment.endOffset() <= Math.min(state.lastStableOffset(state.highWatermark), state.durableOffset)
                             && state.retiring(segment.baseOffset()) == null;
             boolean young = settings.minLagMs() > 0 && segment.agedFromMs(nowMs) > nowMs - settings.minLagMs();
-            if (!settled || young || segment.endOffset() > firstId) {
+            boolean hasIds = segment.endOffset() > firstId
+                    && nowMs - segment.writtenMs() <= config.indexing().messageIdWindowMs() + CLOCK_SLACK_MS;
+            if (!settled || young || hasIds) {
                 break;
             }
             count++;

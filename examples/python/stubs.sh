@@ -13,6 +13,7 @@ else
 fi
 protos=../../proto/src/main/protobuf
 mkdir -p stubs
-"${compiler[@]}" -I "$protos" --python_out=stubs --grpc_python_out=stubs \
+cp "$protos/lograft/v1/service_config.json" stubs
+"${compiler[@]}" -I "$protos" --python_out=stubs --pyi_out=stubs --grpc_python_out=stubs \
   "$protos"/lograft/v1/{messaging,queue,types,error_code}.proto
 echo "stubs are in $PWD/stubs"

@@ -71,6 +71,8 @@
       <includes>
         <include>examples/*/README.md</include>
         <include>examples/connect/*</include>
+        <include>examples/go/*.go</include>
+        <include>examples/go/go.*</include>
         <include>examples/java/*.java</include>
         <include>examples/node/.npmrc</include>
         <include>examples/node/*.json</include>
@@ -84,6 +86,7 @@
       <outputDirectory>examples</outputDirectory>
       <fileMode>0755</fileMode>
       <includes>
+        <include>go/*.sh</include>
         <include>node/*.js</include>
         <include>python/*.py</include>
         <include>python/*.sh</include>

@@ -28,11 +28,23 @@ final class Languages {
 
     void installNodesPackages() throws IOException, InterruptedException {
         requireNode();
-        shell.bash("npm ci --prefix examples/node", LIMIT).expect(0);
+        shell.bash("test -d examples/node/node_modules || npm ci --prefix examples/node --omit dev", LIMIT)
+                .expect(0);
     }
 
     void requireNode() throws IOException, InterruptedException {
         require("node (18 or newer) and npm", "command -v node && command -v npm");
+    }
+
+    /** With the user's own caches, because compiling gRPC takes minutes. */
+    void buildGo() throws IOException, InterruptedException {
+        require("Go and protoc", "command -v go && command -v protoc");
+        shell.bash("HOME='" + System.getProperty("user.home") + "' examples/go/build.sh", LIMIT.multipliedBy(3))
+                .expect(0);
+    }
+
+    void requireHaproxy() throws IOException, InterruptedException {
+        require("HAProxy", "test -x /usr/sbin/haproxy");
     }
 
     void requireMavenPipAndGo() throws IOException, InterruptedException {

@@ -51,7 +51,8 @@ final class CheckedSender {
         boolean idle = !waiting.containsKey(id);
         waiting.computeIfAbsent(id, absent -> new ArrayDeque<>()).add(unit);
         if (idle) {
-            sendNext(id);
+            // The other requests of this turn of the loop join the batch.
+            loop.execute(() -> sendNext(id));
         }
     }
 

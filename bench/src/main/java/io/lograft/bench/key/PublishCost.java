@@ -44,7 +44,7 @@ public final class PublishCost extends ReportCommand {
     private int rounds = 30;
 
     @Option(names = "--warm-up", description = "Slices of each topic before measuring.")
-    private int warmUp = 20;
+    private int warmUp = 40;
 
     private final AtomicLong numbers = new AtomicLong();
 

@@ -16,7 +16,6 @@ public final class IdPages {
 
     private static final int PAGE_BYTES = PAGE_SLOTS * SLOT_BYTES;
     private static final int SLAB_PAGES = 128;
-    private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     private final int pagesMax;
     private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
@@ -41,7 +40,7 @@ public final class IdPages {
     }
 
     /**
-     * Zeroed pages; null if there are too few. The last quarter is kept for small tables, which a busy one must not stop, and for a new
+     * Pages with any content; null if there are too few. The last quarter is kept for small tables, which a busy one must not stop, and for a new
      * leader, which must learn its partition's IDs.
      *
      * @param owned the pages that the table has
@@ -56,7 +55,7 @@ public final class IdPages {
             if (free.isEmpty()) {
                 allocate(Math.min(SLAB_PAGES, pagesMax - used));
             }
-            pages[i] = free.pop().put(0, ZEROS);
+            pages[i] = free.pop();
             used++;
         }
         tables += owned == 0 ? 1 : 0;

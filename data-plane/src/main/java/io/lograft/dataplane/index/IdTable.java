@@ -95,6 +95,10 @@ final class IdTable {
 
         final ByteBuffer[] pages;
         private final int slots;
+
+        /** A few bits of each slot's ID, or 0 for a free slot. A search for a new ID then rarely leaves the processor's cache. */
+        private final byte[] tags;
+
         private final long baseOffset;
         private long endOffset;
         int ids;
@@ -104,6 +108,7 @@ final class IdTable {
         Generation(ByteBuffer[] pages, long baseOffset) {
             this.pages = pages;
             this.slots = pages.length * IdPages.PAGE_SLOTS;
+            this.tags = new byte[slots];
             this.baseOffset = baseOffset;
         }
 
@@ -114,14 +119,14 @@ final class IdTable {
         }
 
         MessageId.@Nullable Holder find(MessageId id, long firstLiveSecond) {
-            for (int slot = home(id); ; slot = after(slot)) {
+            byte tag = tag(id);
+            for (int slot = home(id); tags[slot] != 0; slot = after(slot)) {
+                if (tags[slot] != tag) {
+                    continue;
+                }
                 ByteBuffer page = page(slot);
                 int at = position(slot);
-                long high = page.getLong(at);
-                if (high == 0) {
-                    return null;
-                }
-                if (high == id.high()
+                if (page.getLong(at) == id.high()
                         && page.getInt(at + LOW) == id.low()
                         && page.getInt(at + OFFSET_DELTA) != TRUNCATED
                         && Integer.toUnsignedLong(page.getInt(at + SECOND)) >= firstLiveSecond) {
@@ -129,13 +134,15 @@ final class IdTable {
                             baseOffset + page.getInt(at + OFFSET_DELTA), page.getInt(at + CHECKSUM));
                 }
             }
+            return null;
         }
 
         void add(MessageId id, int checksum, long offset, long second) {
             int slot = home(id);
-            while (page(slot).getLong(position(slot)) != 0) {
+            while (tags[slot] != 0) {
                 slot = after(slot);
             }
+            tags[slot] = tag(id);
             int at = position(slot);
             page(slot)
                     .putLong(at, id.high())
@@ -156,6 +163,10 @@ final class IdTable {
                 }
             }
             endOffset = Math.min(endOffset, end);
+        }
+
+        private static byte tag(MessageId id) {
+            return (byte) (id.low() | 1);
         }
 
         private int home(MessageId id) {

@@ -6,11 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
-/**
- * A message ID, as the first 96 bits of its SHA-256 digest.
- *
- * @param high never 0
- */
+/** A message ID, as the first 96 bits of its SHA-256 digest. */
 public record MessageId(long high, int low) {
     /**
      * The record that has an ID.
@@ -35,7 +31,7 @@ public record MessageId(long high, int low) {
         public MessageId id(RecordCursor record) {
             digest.update(record.lastHeaderValue());
             ByteBuffer bits = ByteBuffer.wrap(digest.digest());
-            return new MessageId(bits.getLong() | 1, bits.getInt());
+            return new MessageId(bits.getLong(), bits.getInt());
         }
 
         public int checksum(RecordCursor record) {

@@ -95,6 +95,36 @@ test('headers are produced as typed', async ({ page }) => {
   expect(await page.locator('pre.text').allTextContents()).toEqual(['red', '  padded  ']);
 });
 
+test('a record is produced once and under a condition, and is then found by its key', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  const produce = async (value, id) => {
+    await click(page, 'Produce record');
+    await fill(dialog, 'Key', 'alice');
+    await fill(dialog, 'Value', value);
+    await fill(dialog, 'Message ID', id);
+    await fill(dialog, 'Expected last offset', '-1');
+    await click(dialog, 'Produce');
+  };
+  await cluster.createTopic('accounts', 1, { 'key.index.enable': 'true' });
+  await page.goto(`${cluster.url}#/topic?name=accounts`);
+  await produce('<b>opened</b>', 'first');
+  await expect(page.getByText('Produced to partition 0 at offset 0', { exact: true })).toBeVisible();
+  await produce('<b>opened</b>', 'first');
+  await expect(page.getByText('Already produced to partition 0 at offset 0')).toBeVisible();
+  await produce('opened again', 'second');
+  await expect(dialog.getByText("the key's last record is at offset 0")).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('link', { name: 'Lookup' }).click();
+  await fill(page, 'Key', 'alice');
+  await click(page, 'Look up');
+  await expect(rows(page, 'Records of the key')).toHaveText([/<b>opened<\/b>/]);
+  await review(page, 'lookup');
+  await fill(page, 'Key', 'bob');
+  await click(page, 'Look up');
+  await expect(page.getByText('The key has no committed record')).toBeVisible();
+});
+
 test('eight tabs tail a topic, and a ninth still works', async ({ page, context }) => {
   test.slow();
   await cluster.createTopic('live', 1);

@@ -11,6 +11,7 @@ import io.lograft.dataplane.log.producer.ProducerBudget;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.EmptyBatch;
+import io.lograft.proto.batch.MessageIds;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCompressor;
 import io.lograft.proto.batch.RecordCursor;
@@ -66,6 +67,22 @@ final class CompactionTest {
 
     private void rounds(int count) {
         fixture.scheduler.runFor(count * LoopLogs.RETENTION_MS + 10_000);
+    }
+
+    @Test
+    void waitsForMessageIdsButNotForAClockThatWasFarAhead() {
+        LogFixture.OpenLog log = open(config(0, 0, Long.MAX_VALUE, 1));
+        for (String value : List.of("old", "new")) {
+            ByteBuffer batch = one("key", value);
+            MessageIds.stamp(RecordBatch.of(batch), fixture.loop.clock().wallMs() + 365 * 86_400_000L);
+            log.appended(1, batch);
+        }
+        seal(log);
+        rounds(3);
+        assertEquals(0, fixture.store.upkeep().removedRecords());
+
+        fixture.scheduler.runFor(2 * 3_600_000);
+        assertEquals(1, fixture.store.upkeep().removedRecords());
     }
 
     @Test

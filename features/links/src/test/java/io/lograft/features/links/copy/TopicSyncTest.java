@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.TopicId;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.v1.AlterLinkRequest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class TopicSyncTest {
@@ -54,6 +56,26 @@ final class TopicSyncTest {
         assertEquals(List.of(), follow());
         assertEquals("1234567", cluster.image().topic("orders").configs().get("retention.ms"));
         assertEquals(2, cluster.mirrorOf("orders").getGeneration());
+    }
+
+    @Test
+    void aSettingOfALaterFeatureLevelDoesNotHoldUpTheCopy() {
+        LinkedCluster old = new LinkedCluster(new FeatureLevel(FeatureLevel.LINKS, "0.2.0"));
+        Source.Settings indexed = new Source.Settings(Map.of("key.index.enable", "true"), Set.of("key.index.enable"));
+        Source.Topic topic = source.create("orders", 1);
+        assertEquals(Map.of(), TopicSync.copyOf(old.image(), topic, indexed).getConfigsMap());
+        assertEquals(
+                indexed.values(),
+                TopicSync.copyOf(cluster.image(), topic, indexed).getConfigsMap());
+    }
+
+    @Test
+    void aCopyRemembersWhenItGotMorePartitions() {
+        cluster.mirror("orders", 0);
+        Source.Topic first = source.topics.get("orders");
+        source.topics.put("orders", new Source.Topic("orders", first.id(), 2, Map.of(), true));
+        assertEquals(List.of(), follow());
+        assertEquals(1_000, cluster.image().topic("orders").growths().get(0).getAtMs());
     }
 
     @Test

@@ -10,9 +10,12 @@ import io.lograft.base.LograftException;
 import io.lograft.base.LoopFutures;
 import io.lograft.base.Peer;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.broker.request.Messages;
-import io.lograft.client.core.AdminCalls;
 import io.lograft.client.core.Failures;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CommitOffsetsResponse;
@@ -27,14 +30,15 @@ import io.lograft.proto.v1.DescribeProducersResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
-import io.lograft.proto.v1.LeaderHint;
 import io.lograft.proto.v1.ListGroupsResponse;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,55 +57,39 @@ public final class Forwarding {
 
     /** Makes the cluster's response from this node's. */
     interface Completion<Q, P> {
-        CompletableFuture<P> complete(LoopGateway here, Q request, P local);
+        CompletableFuture<P> complete(LoopGateway here, Q request, P local, BooleanSupplier cancelled);
     }
 
     private record Rule<Q, P>(BiPredicate<Q, P> isIncomplete, Completion<Q, P> completion) {}
 
     private final Gateway gateway;
+    private final Supplier<ClusterImage> image;
     private final Map<CallType<?, ?>, Rule<?, ?>> rules = new HashMap<>();
 
-    /** @param leaders a partition's leader in this node's metadata; negative for none */
-    public Forwarding(Gateway gateway, ToIntFunction<TopicIdPartition> leaders) {
+    public Forwarding(Gateway gateway, Supplier<ClusterImage> image) {
+        this.image = image;
         this.gateway = gateway;
-        toCoordinator(
-                Rpc.DESCRIBE_GROUP,
-                DescribeGroupRequest::getGroup,
-                DescribeGroupResponse::getError,
-                DescribeGroupResponse::getCoordinator);
-        toCoordinator(
-                Rpc.DELETE_GROUP,
-                DeleteGroupRequest::getGroup,
-                DeleteGroupResponse::getError,
-                DeleteGroupResponse::getCoordinator);
-        toCoordinator(
-                Rpc.FETCH_OFFSETS,
-                FetchOffsetsRequest::getGroup,
-                FetchOffsetsResponse::getError,
-                FetchOffsetsResponse::getCoordinator);
-        toCoordinator(
-                Rpc.COMMIT_OFFSETS,
-                CommitOffsetsRequest::getGroup,
-                CommitOffsetsResponse::getError,
-                CommitOffsetsResponse::getCoordinator);
-        toCoordinator(
-                Rpc.DELETE_OFFSETS,
-                DeleteOffsetsRequest::getGroup,
-                DeleteOffsetsResponse::getError,
-                DeleteOffsetsResponse::getCoordinator);
+        toCoordinator(Rpc.DESCRIBE_GROUP, DescribeGroupRequest::getGroup, DescribeGroupResponse::getError);
+        toCoordinator(Rpc.DELETE_GROUP, DeleteGroupRequest::getGroup, DeleteGroupResponse::getError);
+        toCoordinator(Rpc.FETCH_OFFSETS, FetchOffsetsRequest::getGroup, FetchOffsetsResponse::getError);
+        toCoordinator(Rpc.COMMIT_OFFSETS, CommitOffsetsRequest::getGroup, CommitOffsetsResponse::getError);
+        toCoordinator(Rpc.DELETE_OFFSETS, DeleteOffsetsRequest::getGroup, DeleteOffsetsResponse::getError);
         add(
                 Rpc.LIST_GROUPS,
                 (request, local) -> true,
-                (here, request, local) -> here.groupListing()
-                        .list(TIMEOUT_MS)
+                (here, request, local, cancelled) -> whole(
+                                GroupCoordinator.TOPIC,
+                                () -> here.groupListing().list(TIMEOUT_MS))
                         .thenApply(groups -> ListGroupsResponse.newBuilder()
                                 .addAllGroups(groups)
                                 .build()));
         add(
                 Rpc.LIST_TRANSACTIONS,
                 (request, local) -> Failures.code(local.getError()) != ErrorCode.INVALID_REQUEST,
-                (here, request, local) -> here.transactionListing().page(request, TIMEOUT_MS));
-        toLeaders(leaders);
+                (here, request, local, cancelled) -> whole(
+                        TransactionCoordinator.TOPIC,
+                        () -> here.transactionListing().page(request, TIMEOUT_MS)));
+        toLeaders(this::leaderOf);
     }
 
     /** The acceptor that serves this call for the whole cluster. */
@@ -120,7 +108,7 @@ public final class Forwarding {
                             peer,
                             loop,
                             reply,
-                            here -> rule.completion().complete(here, request, response)));
+                            here -> rule.completion().complete(here, request, response, reply::isCancelled)));
                 } else {
                     reply.reply(response);
                 }
@@ -164,29 +152,39 @@ public final class Forwarding {
         rules.put(type, new Rule<>(isIncomplete, completion));
     }
 
-    private <Q, P> void toCoordinator(
-            CallType<Q, P> type,
-            Function<Q, String> group,
-            Function<P, Error> error,
-            Function<P, LeaderHint> coordinator) {
-        add(
-                type,
-                (request, local) -> Failures.code(error.apply(local)) == ErrorCode.NOT_COORDINATOR,
-                (here, request, local) -> here.groupCalls()
-                        .call(group.apply(request), type, request, error, coordinator, TIMEOUT_MS)
-                        .thenApply(Forwarding::certain));
+    private <Q, P> void toCoordinator(CallType<Q, P> type, Function<Q, String> group, Function<P, Error> error) {
+        CoordinatorResult<Q, P> result = new CoordinatorResult<>(type, group, error);
+        add(type, result::isIncomplete, result);
     }
 
-    /** A group that is gone after a lost attempt may have been deleted by that attempt. */
-    private static <P> P certain(AdminCalls.Answer<P> answer) {
-        if (answer.doubted()
-                && answer.reply() instanceof DeleteGroupResponse deleted
-                && Failures.code(deleted.getError()) == ErrorCode.UNKNOWN_GROUP) {
+    /** Each node lists only what it coordinates, so a list is whole only if every partition of this topic had one leader throughout. */
+    private <P> CompletableFuture<P> whole(String topic, Supplier<CompletableFuture<P>> listing) {
+        List<Integer> before = leaderEpochs(topic);
+        return listing.get().thenApply(list -> {
+            if (!leaderEpochs(topic).equals(before)) {
+                throw new LograftException(
+                        ErrorCode.NOT_READY,
+                        "a partition of " + topic + " changed its leader, so the list may be incomplete; retry");
+            }
+            return list;
+        });
+    }
+
+    private List<Integer> leaderEpochs(String name) {
+        TopicImage topic = image.get().topic(name);
+        List<PartitionImage> partitions = topic == null ? List.of() : topic.partitions();
+        if (partitions.stream().anyMatch(partition -> partition.leader() == PartitionImage.NO_LEADER)) {
             throw new LograftException(
-                    ErrorCode.UNKNOWN_OUTCOME,
-                    "the group does not exist now, and this request may have deleted it; no action is needed");
+                    ErrorCode.NO_LEADER,
+                    "a partition of " + name
+                            + " has no leader, so the list would be incomplete; check `lograft cluster health`");
         }
-        return answer.reply();
+        return partitions.stream().map(PartitionImage::leaderEpoch).toList();
+    }
+
+    private int leaderOf(TopicIdPartition id) {
+        PartitionImage partition = image.get().partition(id);
+        return partition == null ? PartitionImage.NO_LEADER : partition.leader();
     }
 
     private void toLeaders(ToIntFunction<TopicIdPartition> leaders) {
@@ -208,15 +206,6 @@ public final class Forwarding {
                                 indexes.stream().map(request::getPartitions).toList())
                         .build());
         add(Rpc.DELETE_RECORDS, deletions::isIncomplete, deletions);
-        add(
-                Rpc.READ_PARTITION_KEY,
-                (request, local) -> Failures.code(local.getError()) == ErrorCode.NOT_LEADER,
-                (here, request, local) -> here.callBroker(
-                        leaders.applyAsInt(Objects.requireNonNull(
-                                Messages.partition(request.getTopicId(), request.getPartition()))),
-                        Rpc.READ_PARTITION_KEY,
-                        request,
-                        TIMEOUT_MS));
         var producers = new LeaderResults<>(Rpc.DESCRIBE_PRODUCERS, leaders, (request, local, indexes) -> {
             DescribeProducersRequest.Builder part = DescribeProducersRequest.newBuilder();
             indexes.stream()
@@ -229,8 +218,8 @@ public final class Forwarding {
         add(
                 Rpc.DESCRIBE_PRODUCERS,
                 (request, local) -> request.getPartitionsCount() == 0 || producers.isIncomplete(request, local),
-                (here, request, local) -> request.getPartitionsCount() > 0
-                        ? producers.complete(here, request, local)
+                (here, request, local, cancelled) -> request.getPartitionsCount() > 0
+                        ? producers.complete(here, request, local, cancelled)
                         : here.transactionListing()
                                 .oldestOpen(TIMEOUT_MS)
                                 .thenApply(all -> DescribeProducersResponse.newBuilder()

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,7 +42,7 @@ record LeaderResults<Q extends Message, P extends Message>(
 
     @Override
     @SuppressWarnings("unchecked") // A message's builder builds its own type.
-    public CompletableFuture<P> complete(LoopGateway here, Q request, P local) {
+    public CompletableFuture<P> complete(LoopGateway here, Q request, P local, BooleanSupplier cancelled) {
         List<Message> results = new ArrayList<>(results(local));
         Map<Integer, List<Integer>> byLeader = IntStream.range(0, results.size())
                 .filter(index -> isNotLeader(results.get(index)))

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.client.core.Failures;
+import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.LeaderHint;
 import io.lograft.proto.v1.PublishRequest;
@@ -43,6 +44,9 @@ public final class WholeFailures {
         FieldDescriptor field = response.getDescriptorForType().findFieldByName("error");
         if (field == null || !(response.getField(field) instanceof Error error) || error.getCodeValue() == 0) {
             return null;
+        }
+        if (response instanceof DescribeTopicsResponse described && described.getTopicsCount() == 0) {
+            return error;
         }
         return response.getAllFields().values().stream().anyMatch(WholeFailures::isResult) ? null : error;
     }

@@ -5,11 +5,9 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Listener;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.gateway.Forwarding;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.server.assembly.OpenBroker;
 import io.lograft.server.console.Backend;
 import io.lograft.server.grpc.GrpcServer;
@@ -36,7 +34,7 @@ final class ClientServices {
 
     /** Registers everything with a client port. */
     void serve(GrpcServer port, Listener listener) {
-        port.serveStubs(new Forwarding(broker.gateway(), this::leaderOf)::route);
+        port.serveStubs(new Forwarding(broker.gateway(), broker.requests().metadata()::image)::route);
         broker.serveGrpc(port, listener);
         port.serve(health.getHealthService());
         port.serve(ProtoReflectionServiceV1.newInstance());
@@ -54,11 +52,6 @@ final class ClientServices {
             port.secure(PortGuard.ofClients(tls, security.logins(), broker.requests()::onAccessChange));
             kafkaPort.secure(tls, security.logins());
         });
-    }
-
-    private int leaderOf(TopicIdPartition id) {
-        PartitionImage partition = broker.requests().metadata().image().partition(id);
-        return partition == null ? -1 : partition.leader();
     }
 
     Backend forConsole() {

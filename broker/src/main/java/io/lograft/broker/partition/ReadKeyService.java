@@ -66,13 +66,8 @@ public record ReadKeyService(DataPlane dataPlane, MemoryPool responses)
         }
 
         @Override
-        public void onSkipped(long bytes) {
-            request.skipped(bytes);
-        }
-
-        @Override
         public void onRecords(ReadKeyResponse result) {
-            request.transferred(result.getSerializedSize());
+            request.transferred(result.getSerializedSize() + result.getSkippedBytes());
             answer(ReadPartitionKeyResponse.newBuilder().setResult(result));
         }
 

@@ -70,11 +70,6 @@ public final class Request {
         }
     }
 
-    /** Charges the caller's quota for bytes that were read and not sent. */
-    public void skipped(long bytes) {
-        chain.quotas().onFetched(caller, bytes);
-    }
-
     /** Records the outcome and the latency. */
     public void answered(ErrorCode outcome) {
         chain.listener().onAnswered(kind, loop.clock().monotonicNs() - arrivedNs, outcome);

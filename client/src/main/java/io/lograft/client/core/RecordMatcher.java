@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RecordMatcher {
     private static final int HEADERS_MAX = 16;
-    private static final int BYTES_MAX = 16 << 10;
+    private static final int BYTES_MAX = 4 << 10;
+    private static final int VALUES_MAX = 100;
 
     /** @param values empty for any */
     private record Condition(String name, Set<ByteBuffer> values) {
@@ -40,6 +41,12 @@ public final class RecordMatcher {
         }
         if (filter.getSerializedSize() > BYTES_MAX) {
             throw invalid("takes " + filter.getSerializedSize() + " bytes; allowed: " + BYTES_MAX);
+        }
+        int valueCount = filter.getHeadersList().stream()
+                .mapToInt(HeaderFilter::getValuesCount)
+                .sum();
+        if (valueCount > VALUES_MAX) {
+            throw invalid("has " + valueCount + " header values; allowed: " + VALUES_MAX);
         }
         keyPrefix = filter.getKeyPrefix().toByteArray();
         for (HeaderFilter header : filter.getHeadersList()) {

@@ -49,7 +49,10 @@ class RecordMatcherTest {
         for (RecordFilter.Builder filter : List.of(
                 RecordFilter.newBuilder().addHeaders(condition("")),
                 RecordFilter.newBuilder().addAllHeaders(Collections.nCopies(17, condition("a"))),
-                RecordFilter.newBuilder().setKeyPrefix(ByteString.copyFrom(new byte[16 << 10])))) {
+                RecordFilter.newBuilder()
+                        .addHeaders(
+                                condition("a").toBuilder().addAllValues(Collections.nCopies(101, ByteString.EMPTY))),
+                RecordFilter.newBuilder().setKeyPrefix(ByteString.copyFrom(new byte[4 << 10])))) {
             assertEquals(
                     ErrorCode.INVALID_REQUEST,
                     assertThrows(LograftException.class, () -> new RecordMatcher(filter.build()))

@@ -33,6 +33,7 @@ import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.AdminServiceGrpc;
 import io.lograft.proto.v1.BatchLogServiceGrpc;
+import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
@@ -42,6 +43,7 @@ import io.lograft.proto.v1.DeleteRecordsPartition;
 import io.lograft.proto.v1.DeleteRecordsRequest;
 import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeProducersRequest;
+import io.lograft.proto.v1.DescribeTopicsRequest;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchRequest;
@@ -122,6 +124,13 @@ class StubConventionsTest extends TransactionFixture {
                 () -> stub(1).openProducer(OpenProducerRequest.newBuilder()
                         .setTopic("missing")
                         .build()));
+        assertFails(
+                Status.Code.NOT_FOUND,
+                ErrorCode.UNKNOWN_TOPIC,
+                () -> ClusterServiceGrpc.newBlockingStub(channels.get(0))
+                        .describeTopics(DescribeTopicsRequest.newBuilder()
+                                .addNames("missing")
+                                .build()));
         assertFails(Status.Code.ALREADY_EXISTS, ErrorCode.TOPIC_EXISTS, () -> createTopicAgain(channels.get(2)));
         assertFails(
                 Status.Code.INVALID_ARGUMENT,

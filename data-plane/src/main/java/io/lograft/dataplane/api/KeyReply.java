@@ -10,9 +10,6 @@ public interface KeyReply {
     /** Asks for the memory that the records found so far take in all. */
     boolean reserve(long bytes);
 
-    /** The search has read this much besides the records that it returns. Called before the outcome. */
-    void onSkipped(long bytes);
-
     void onRecords(ReadKeyResponse result);
 
     void onError(ErrorCode code, String message);

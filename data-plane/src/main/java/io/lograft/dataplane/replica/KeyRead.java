@@ -117,13 +117,7 @@ final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
             return;
         }
         end();
-        reply.onRecords(result.build());
-    }
-
-    @Override
-    void end() {
-        super.end();
-        reply.onSkipped(Math.max(0, readBytes - bytes));
+        reply.onRecords(result.setSkippedBytes(Math.max(0, readBytes - bytes)).build());
     }
 
     @Override

@@ -81,7 +81,7 @@ class IndexTasksTest {
         Reading reading = read("key", 2_100);
         assertEquals(List.of(0L, 2L), reading.offsets());
         assertEquals(3, reading.result.getNextOffset());
-        assertTrue(reading.skipped > 800, reading.skipped + " bytes were charged");
+        assertTrue(reading.result.getSkippedBytes() > 800, reading.result::toString);
 
         long reserved = reading.reserved;
         stored.run(heldReads.get(0), 100);
@@ -166,7 +166,6 @@ class IndexTasksTest {
     private static final class Reading implements KeyReply {
         ReadKeyResponse result;
         long reserved;
-        long skipped;
 
         List<Long> offsets() {
             return result.getRecordsList().stream()
@@ -178,11 +177,6 @@ class IndexTasksTest {
         public boolean reserve(long bytes) {
             reserved = bytes;
             return true;
-        }
-
-        @Override
-        public void onSkipped(long bytes) {
-            skipped += bytes;
         }
 
         @Override

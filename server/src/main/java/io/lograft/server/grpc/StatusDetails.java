@@ -54,7 +54,8 @@ final class StatusDetails implements ServerInterceptor {
                         .setDomain(DOMAIN)
                         .setReason(code.name())
                         .build()));
-        if (code.retriable() && !trailers.containsKey(StubCall.RETRY_PUSHBACK)) {
+        // Not every part of the node that ends a call knows whether its request may be repeated.
+        if (code.retriable() && code != ErrorCode.UNKNOWN_OUTCOME && !trailers.containsKey(StubCall.RETRY_PUSHBACK)) {
             details.addDetails(Any.pack(RetryInfo.newBuilder()
                     .setRetryDelay(Durations.fromMillis(RETRY_DELAY_MS))
                     .build()));

@@ -12,6 +12,7 @@ import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.proto.v1.ReadKeyResponse;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -43,7 +44,8 @@ record ConsumerCallQuotas<Q, P>(BrokerApi broker, Listener listener, boolean pul
     private record Counted<P>(Quotas quotas, Caller caller, CallReply<P> target) implements CallReply<P> {
         @Override
         public void reply(P response) {
-            quotas.onFetched(caller, ((MessageLite) response).getSerializedSize());
+            long skipped = response instanceof ReadKeyResponse read ? read.getSkippedBytes() : 0;
+            quotas.onFetched(caller, ((MessageLite) response).getSerializedSize() + skipped);
             target.reply(response);
         }
 

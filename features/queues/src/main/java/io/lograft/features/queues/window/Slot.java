@@ -42,6 +42,9 @@ final class Slot {
     /** The end of its delay or lock, or when its dead letter is tried again; 0 for none. */
     long dueMs;
 
+    /** Whether its worker gave the delay, which then says nothing about how often it has failed. */
+    boolean delayChosen;
+
     /** The lock duration that its holder was told, and renews by. */
     int lockMs;
 

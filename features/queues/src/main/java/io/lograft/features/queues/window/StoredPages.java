@@ -24,13 +24,13 @@ final class StoredPages {
         for (Slot slot : slots) {
             records.addOffsetSteps(slot.offset - before.offset)
                     .addDueSteps(slot.dueMs - before.dueMs)
-                    .addAttempts(2 * slot.deliveries + (slot.suspect ? 1 : 0))
+                    .addAttempts(4 * slot.deliveries + (slot.delayChosen ? 2 : 0) + (slot.suspect ? 1 : 0))
                     .addPositionSteps(slot.place.position() - before.place.position())
                     .addSizeSteps(slot.place.bytes() - before.place.bytes());
             keys.putLong(slot.key);
             keyed |= slot.key != 0;
             due.accept(slot.dueMs);
-            failing += StoredWindows.isFailing(slot.deliveries, slot.dueMs, nowMs) ? 1 : 0;
+            failing += StoredWindows.isFailing(slot.deliveries, slot.delayChosen ? 0 : slot.dueMs, nowMs) ? 1 : 0;
             before = slot;
         }
         return SharePage.newBuilder()
@@ -59,7 +59,8 @@ final class StoredPages {
         for (int i = 0; i < page.getCount(); i++) {
             Slot slot = new Slot(before.offset + records.getOffsetSteps(i));
             slot.dueMs = before.dueMs + records.getDueSteps(i);
-            slot.deliveries = (short) (records.getAttempts(i) / 2);
+            slot.deliveries = (short) (records.getAttempts(i) / 4);
+            slot.delayChosen = (records.getAttempts(i) & 2) != 0;
             slot.suspect = records.getAttempts(i) % 2 == 1;
             slot.place = new Slot.Place(
                     before.place.position() + records.getPositionSteps(i),

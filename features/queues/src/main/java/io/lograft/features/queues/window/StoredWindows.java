@@ -39,6 +39,7 @@ public final class StoredWindows {
             ShareRunState state,
             long notBeforeMs,
             boolean suspect,
+            boolean delayChosen,
             long lockId,
             String reason) {}
 
@@ -65,6 +66,7 @@ public final class StoredWindows {
                     case SHARE_RUN_STATE_EXHAUSTED -> Slot.State.EXHAUSTED;
                     default -> run.getLockId() == 0 ? Slot.State.AVAILABLE : Slot.State.ACQUIRED;
                 };
+                slot.delayChosen = run.getDelayChosen();
                 slot.lockId = run.getLockId();
                 slot.reason = run.getReason();
                 slots.add(slot);
@@ -102,6 +104,7 @@ public final class StoredWindows {
                         || run.deliveries() != deliveries
                         || run.state() != state
                         || run.suspect() != suspect
+                        || run.delayChosen() != slot.delayChosen
                         || run.notBeforeMs() != notBeforeMs
                         || run.lockId() != slot.lockId
                         || !run.reason().equals(reason)) {
@@ -113,6 +116,7 @@ public final class StoredWindows {
                             state,
                             notBeforeMs,
                             suspect,
+                            slot.delayChosen,
                             slot.lockId,
                             reason);
                     reasonCharacters += reason.length();
@@ -131,6 +135,7 @@ public final class StoredWindows {
                     .setDeliveries(run.deliveries())
                     .setState(run.state())
                     .setSuspect(run.suspect())
+                    .setDelayChosen(run.delayChosen())
                     .setLockId(run.lockId())
                     .setReason(run.reason())
                     .setNotBeforeMs(run.notBeforeMs());
@@ -230,7 +235,8 @@ public final class StoredWindows {
             offset += run.getGap();
             boolean alive = run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED
                     || run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED;
-            if (alive && isFailing(run.getDeliveries(), run.getLockId() == 0 ? run.getNotBeforeMs() : 0, nowMs)) {
+            long backoffEndMs = run.getLockId() == 0 && !run.getDelayChosen() ? run.getNotBeforeMs() : 0;
+            if (alive && isFailing(run.getDeliveries(), backoffEndMs, nowMs)) {
                 oldest = records > 0 ? oldest : failure(offset, run.getDeliveries());
                 records += run.getLength();
             }
@@ -250,8 +256,8 @@ public final class StoredWindows {
         }
     }
 
-    static boolean isFailing(int failures, long dueMs, long nowMs) {
-        return failures >= FAILURES_MIN || (failures > 0 && dueMs > nowMs + BACKOFF_MS_MIN);
+    static boolean isFailing(int failures, long backoffEndMs, long nowMs) {
+        return failures >= FAILURES_MIN || (failures > 0 && backoffEndMs > nowMs + BACKOFF_MS_MIN);
     }
 
     private static String failure(long offset, int attempt) {

@@ -76,6 +76,9 @@ public final class Window {
     /** False only if no slot is delayed, or behind a parked record. */
     private boolean mayHaveIdle;
 
+    /** Whether the last acquisition with a lock ID was that of a suspect. */
+    private boolean pulledSuspect;
+
     /** The end offset when parked records last returned. The next ones wait for the records below it, so that they do not starve new ones. */
     private long roundEndOffset;
 
@@ -433,13 +436,17 @@ public final class Window {
         if (holder.isPaused(suspects)) {
             return Taken.NONE;
         }
-        Slot suspect = suspectFor(holder);
+        // A pull holds nothing once it is sent, so it could take every suspect before any other record.
+        boolean pulls = limit.lockId() != 0;
+        Slot suspect = pulls && pulledSuspect && hasDeliverable() ? null : suspectFor(holder);
         if (suspect == null) {
+            pulledSuspect &= !pulls;
             return acquireOldest(holder, limit);
         }
         if (!suspects.give(suspect, holder, settings.hasDeliveryLimit())) {
             return Taken.NONE;
         }
+        pulledSuspect |= pulls;
         holder.onLocked(1, advancedMs);
         return new Taken(List.of(lock(suspect, holder, limit)), suspect.place.bytes(), true);
     }
@@ -473,6 +480,7 @@ public final class Window {
         slot.holder = holder;
         slot.deliveries++;
         slot.dueMs = Slot.UNSENT;
+        slot.delayChosen = false;
         slot.lockMs = settings.lockMs();
         changes++;
         return new Taken.Delivery(slot.offset, slot.deliveries, false);
@@ -778,6 +786,7 @@ public final class Window {
         } else {
             long pauseMs = delayMs.orElse(settings.backoffMs() == 0 ? 0 : settings.backoffAfter(slot.deliveries));
             offer(slot, pauseMs == 0 ? 0 : nowMs + pauseMs);
+            slot.delayChosen = delayMs.isPresent();
         }
         changes++;
     }

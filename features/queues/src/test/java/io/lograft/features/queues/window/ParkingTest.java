@@ -114,6 +114,46 @@ class ParkingTest {
                 decide(offset, new QueueDecision(QUEUE_OUTCOME_RELEASE, OptionalLong.of(delayMs), "", 0)));
     }
 
+    @Test
+    void pullsTakeSuspectsInTurnWithOtherRecords() {
+        logEnd = 6;
+        pump();
+        Limit pull = new Limit(2, 1 << 20, false, 7);
+        List<List<Long>> pulled = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            Taken taken = window.acquire(worker, pull);
+            window.settle(worker, taken.records(), QUEUE_OUTCOME_RENEW, nowMs);
+            window.handOver(worker, taken.records());
+            pulled.add(taken.records().stream().map(Taken.Delivery::offset).toList());
+            nowMs += i == 0 ? settings.lockMs() : 0;
+            pump();
+        }
+        assertEquals(List.of(List.of(0L, 1L), List.of(0L), List.of(2L, 3L), List.of(1L), List.of(4L, 5L)), pulled);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 5_000})
+    void aDelayThatTheWorkerChoseIsNoSignOfFailure(int records) {
+        logEnd = records;
+        forAll(offset -> release(offset, HOUR_MS + offset));
+        failOver();
+        // The pages of the records that return are written again.
+        nowMs += HOUR_MS;
+        next().forEach(this::accept);
+        write();
+        assertEquals(
+                0,
+                StoredWindows.describe(
+                                storedStart,
+                                stored,
+                                List.copyOf(storedPages.values()),
+                                0,
+                                logEnd,
+                                true,
+                                nowMs - HOUR_MS)
+                        .getFailing());
+    }
+
     private long forAll(LongConsumer decision) {
         long count = 0;
         for (List<Long> held = next(); !held.isEmpty(); held = next()) {

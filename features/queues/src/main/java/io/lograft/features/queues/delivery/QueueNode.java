@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param net reaches node ports as this node
  * @param windows the number of open windows, which share a part of the connections' pool
  * @param grownBytes what they are charged for beyond {@link #WINDOW_BYTES}
+ * @param pageBytes what their parked records are charged for
  */
 record QueueNode(
         DataPlane dataPlane,
@@ -28,6 +29,7 @@ record QueueNode(
         NodeMemory memory,
         AtomicInteger windows,
         AtomicLong grownBytes,
+        AtomicLong pageBytes,
         QueueStarts starts) {
     /** An unfinished record with its batch and its entry by key. */
     static final int SLOT_BYTES = 128;
@@ -56,6 +58,11 @@ record QueueNode(
         return memory.connections().bytesInFlight() < memory.connections().bytesMax() / 5 * 2;
     }
 
+    /** What the pages of all windows may take after a load. It exceeds the limit for parking, because a node takes over the partitions of failed ones. */
+    long loadedPageBytesMax() {
+        return memory.connections().bytesMax() / 5 * 3;
+    }
+
     /** Reasons count as part of their windows, and may take these a little beyond their third. */
     boolean hasMemoryForReasons() {
         return grownBytes.get() < memory.connections().bytesMax() / 5 * 2;
@@ -63,7 +70,9 @@ record QueueNode(
 
     /** How many records a window may hold now: its setting, or its equal part of a third of the pool, as far as other windows have left that free. */
     int capacity(Window window) {
-        long third = memory.connections().bytesMax() / 3;
+        long poolBytes = memory.connections().bytesMax();
+        // Together with loaded pages, windows stay below the use of the pool at which connections are refused.
+        long third = Math.min(poolBytes / 3, poolBytes / 10 * 7 - pageBytes.get());
         long share = third / Math.max(1, windows.get()) / SLOT_BYTES;
         long available = window.size() + Math.max(0, third - grownBytes.get()) / SLOT_BYTES;
         return (int) Math.min(window.settings().windowRecords(), Math.max(SLOTS_MIN, Math.min(share, available)));

@@ -45,7 +45,7 @@ public final class Queues {
     public Queues(RequestChain chain, DataPlane dataPlane, MetadataView view, ShareStates states, Net net) {
         this.chain = chain;
         this.node = new QueueNode(
-                dataPlane, view, states, net, chain.memory(), new AtomicInteger(), new AtomicLong(), new QueueStarts());
+                dataPlane, view, states, net, chain.memory(), new AtomicInteger(), new AtomicLong(), new AtomicLong(), new QueueStarts());
         view.watch(delta -> inOrder.forEach(LoopQueues::reviewSoon), from -> {});
     }
 

@@ -77,7 +77,7 @@ final class SharePartition {
     private String storedProblem = "";
     private String undecodable = "";
     private long undecodableUntilMs;
-    private long chargedBytes;
+    private long chargedPageBytes;
     private long chargedSlotBytes;
     private boolean pumpDue;
 
@@ -85,7 +85,7 @@ final class SharePartition {
         this.led = led;
         this.onClosed = onClosed;
         this.openedMs = led.nowMs();
-        this.load = new WindowLoad(led, this::chargeOrClose, this::onLoaded, this::onFenced);
+        this.load = new WindowLoad(led, pageBytes -> chargeOrClose(0, pageBytes), this::onLoaded, this::onFenced);
     }
 
     void load() {
@@ -93,21 +93,32 @@ final class SharePartition {
         tickAt(openedMs + TICK_MS);
     }
 
-    /** Returns whether the pool has this many bytes in all for the window. */
-    private boolean chargeOrClose(long bytes) {
-        if (bytes > chargedBytes && !led.node().memory().connections().tryTake(bytes - chargedBytes)) {
-            close(new Refusal(ErrorCode.THROTTLED, led.node().memory().connectionsFull()));
+    /** Returns whether the pool has these bytes in all for the window that is loading. */
+    private boolean chargeOrClose(long slotBytes, long pageBytes) {
+        boolean grows = slotBytes + pageBytes > chargedSlotBytes + chargedPageBytes;
+        charge(slotBytes, pageBytes);
+        QueueNode node = led.node();
+        InFlightBudget pool = node.memory().connections();
+        long allPageBytes = node.pageBytes().get();
+        if (pageBytes > 0 && allPageBytes > node.loadedPageBytesMax()) {
+            close(new Refusal(
+                    ErrorCode.THROTTLED,
+                    "the parked records of " + led.id + " cannot be loaded, because those of this node would take at least "
+                            + allPageBytes + " bytes, more than 60% of connection.state.bytes.max=" + pool.bytesMax()
+                            + "; raise that setting, or move leaders to other nodes"));
             return false;
         }
-        chargedBytes = Math.max(chargedBytes, bytes);
+        if (grows && pool.bytesInFlight() > pool.bytesMax()) {
+            close(new Refusal(ErrorCode.THROTTLED, node.memory().connectionsFull()));
+            return false;
+        }
         return true;
     }
 
     private void onLoaded(Window window, ShareClaim claim) {
-        if (!chargeOrClose(grownBytes(window) + window.parked().bytes())) {
+        if (!chargeOrClose(grownBytes(window), window.parked().bytes())) {
             return;
         }
-        charge(grownBytes(window), window.parked().bytes());
         window.postponeFailedSuspects(led.nowMs());
         StateWrites writes = new StateWrites(led, claim, this::content, this::onCommitted, this::onFenced);
         open = new Open(
@@ -466,19 +477,20 @@ final class SharePartition {
     }
 
     private void charge(long slotBytes, long pageBytes) {
-        long bytes = slotBytes + pageBytes;
-        if (bytes == chargedBytes && slotBytes == chargedSlotBytes) {
+        if (slotBytes == chargedSlotBytes && pageBytes == chargedPageBytes) {
             return;
         }
+        long addedBytes = slotBytes + pageBytes - chargedSlotBytes - chargedPageBytes;
+        led.node().pageBytes().addAndGet(pageBytes - chargedPageBytes);
+        chargedPageBytes = pageBytes;
         led.node().grownBytes().addAndGet(slotBytes - chargedSlotBytes);
         chargedSlotBytes = slotBytes;
         InFlightBudget pool = led.node().memory().connections();
-        if (bytes > chargedBytes) {
-            pool.take(bytes - chargedBytes);
+        if (addedBytes > 0) {
+            pool.take(addedBytes);
         } else {
-            pool.release(chargedBytes - bytes);
+            pool.release(-addedBytes);
         }
-        chargedBytes = bytes;
     }
 
     private void tickAt(long dueMs) {

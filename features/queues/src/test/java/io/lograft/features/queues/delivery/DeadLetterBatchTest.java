@@ -38,7 +38,7 @@ final class DeadLetterBatchTest {
         TestCluster cluster = TestCluster.ofBrokers(1);
         TopicId target = cluster.createTopic("dead", 1, 1, Map.of("max.message.bytes", "4000"));
         QueueNode node = new QueueNode(
-                null, null, null, null, new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20), null, null, null);
+                null, null, null, null, new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20), null, null, null, null);
         QueueLeadership led = new QueueLeadership(
                 new LoopQueues(node, new TestLoop().loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 2), 0);
         return new DeadLetterBatch(led, source, cluster.image().topic(target), QueueSettings.of(settings));

@@ -52,12 +52,15 @@ class ShareFetchTest {
     private final Queues queues = queues();
     private final ShareSession session = queues.open("jobs", 0, loop);
 
+    private long mostConnectionBytes;
+
     /** A partition's log, and its state at the coordinator. */
     private final class Partition {
         final TopicIdPartition id;
         long readMs;
         long replyMs;
         boolean claimedByAnother;
+        int storedPages;
 
         Partition(int index) {
             id = new TopicIdPartition(TOPIC, index);
@@ -85,8 +88,22 @@ class ShareFetchTest {
         void store(ShareState state, Consumer<ShareStates.Reply> reply) {
             ShareStates.Reply response = claimedByAnother
                     ? ShareStates.Reply.refused(ErrorCode.FENCED_LEADER_EPOCH, "")
-                    : ShareStates.Reply.of(state);
+                    : ShareStates.Reply.of(withPage(state));
             loop.schedule(replyMs, () -> reply.accept(response));
+        }
+
+        /** Each response has the next page, which takes a tenth of the pool. */
+        private ShareState withPage(ShareState state) {
+            ShareState.Builder stored = state.toBuilder();
+            if (state.getPagesFrom() < storedPages) {
+                stored.getClaimBuilder()
+                        .addPagesBuilder()
+                        .setId(state.getPagesFrom())
+                        .setKeys(ByteString.copyFrom(new byte[100 << 10]));
+            }
+            mostConnectionBytes =
+                    Math.max(mostConnectionBytes, memory.connections().bytesInFlight());
+            return stored.build();
         }
     }
 
@@ -171,6 +188,13 @@ class ShareFetchTest {
             loop.schedule(TAKEN_MS + 1_000, () -> partition.claimedByAnother = true);
         }
         assertFetchGets();
+    }
+
+    @Test
+    void loadingPagesLeavesRoomForNewConnections() {
+        first.storedPages = 20;
+        assertFetchGets(second);
+        assertEquals(6, mostConnectionBytes / (100 << 10));
     }
 
     @Test

@@ -41,6 +41,7 @@ class StateWritesTest {
                 new NodeMemory(4_000, 4_000, 4_000, 4_000),
                 null,
                 null,
+                null,
                 new QueueStarts());
         return new QueueLeadership(new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
     }

@@ -87,7 +87,8 @@ class WindowLoadTest {
     void oneWindowOfANodeSearchesForTheStartOfATopicUntilItCloses() {
         QueueStarts starts = new QueueStarts();
         LoopQueues here = new LoopQueues(
-                new QueueNode(null, null, null, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null, starts),
+                new QueueNode(
+                        null, null, null, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null, null, starts),
                 loop);
         QueueLeadership first = new QueueLeadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
         QueueLeadership second = new QueueLeadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 1), 0);
@@ -126,6 +127,7 @@ class WindowLoadTest {
                 null,
                 new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20),
                 new AtomicInteger(),
+                new AtomicLong(),
                 new AtomicLong(),
                 new QueueStarts());
         QueueLeadership led = new QueueLeadership(

@@ -1,6 +1,7 @@
 package io.lograft.features.queues.delivery;
 
 import io.lograft.base.Net;
+import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.coordinator.ShareStates;
 import io.lograft.broker.memory.NodeMemory;
@@ -10,6 +11,8 @@ import io.lograft.features.queues.window.Window;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.TopicSettings;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -76,6 +79,13 @@ record QueueNode(
         long share = third / Math.max(1, windows.get()) / SLOT_BYTES;
         long available = window.size() + Math.max(0, third - grownBytes.get()) / SLOT_BYTES;
         return (int) Math.min(window.settings().windowRecords(), Math.max(SLOTS_MIN, Math.min(share, available)));
+    }
+
+    /** -1 if the topic deletes no record by age. */
+    long retentionMs(TopicId id) {
+        TopicImage topic = image().topic(id);
+        TopicSettings settings = topic == null ? null : TopicSettings.of(topic.configs());
+        return settings != null && settings.delete() ? settings.retentionMs() : -1;
     }
 
     /** -1 unless this node leads the partition. */

@@ -17,11 +17,10 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.group.GroupNames;
+import io.lograft.features.queues.window.Window;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
-import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.InternalTopics;
-import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.QueueDecision;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,15 @@ public final class Queues {
     public Queues(RequestChain chain, DataPlane dataPlane, MetadataView view, ShareStates states, Net net) {
         this.chain = chain;
         this.node = new QueueNode(
-                dataPlane, view, states, net, chain.memory(), new AtomicInteger(), new AtomicLong(), new AtomicLong(), new QueueStarts());
+                dataPlane,
+                view,
+                states,
+                net,
+                chain.memory(),
+                new AtomicInteger(),
+                new AtomicLong(),
+                new AtomicLong(),
+                new QueueStarts());
         view.watch(delta -> inOrder.forEach(LoopQueues::reviewSoon), from -> {});
     }
 
@@ -108,21 +115,26 @@ public final class Queues {
         return node.hasPullFormats();
     }
 
-    /** Why a decision about a record of the topic is refused; null if it is not. */
-    public @Nullable String problem(TopicId topic, QueueDecision decision) {
+    /** Why a decision is refused for any record; null if it is not. */
+    public @Nullable String problem(QueueDecision decision) {
         if (!decision.hasDetails()) {
             return null;
         }
-        if (!takesDetails()) {
-            return QueueDecision.DETAILS_UNSUPPORTED;
+        return takesDetails() ? decision.problem() : QueueDecision.DETAILS_UNSUPPORTED;
+    }
+
+    /** The error for a code that {@link ShareSession#acknowledge} gave for this decision. */
+    public Refusal explain(ErrorCode code, TopicId topic, QueueDecision decision) {
+        if (code == Window.OUTLASTS_RETENTION) {
+            return new Refusal(
+                    ErrorCode.INVALID_REQUEST,
+                    "the delay is " + decision.delayMs().orElse(0)
+                            + " ms, and the record may be deleted before it ends,"
+                            + " retention.ms=" + node.retentionMs(topic)
+                            + " after its timestamp; shorten the delay, or raise that setting");
         }
-        TopicImage known = node.image().topic(topic);
-        long delayMs = decision.delayMs().orElse(0);
-        long retentionMs = known == null || delayMs <= 0 ? -1 : retentionMs(known);
-        return retentionMs < 0 || delayMs < retentionMs
-                ? decision.problem()
-                : "the delay is " + delayMs + " ms, and the record may be deleted after retention.ms=" + retentionMs
-                        + "; shorten the delay, or raise that setting";
+        String problem = code == ErrorCode.INVALID_REQUEST ? problem(decision) : null;
+        return new Refusal(code, problem == null ? ShareSession.explain(code) : problem);
     }
 
     /** Keeps a fetch to an eighth of the pool, and to its caller's quota. */
@@ -145,10 +157,5 @@ public final class Queues {
             inOrder.add(created);
             return created;
         });
-    }
-
-    private static long retentionMs(TopicImage topic) {
-        TopicSettings settings = TopicSettings.of(topic.configs());
-        return settings.delete() ? settings.retentionMs() : -1;
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.features.queues.delivery;
 
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Timer;
 import io.lograft.base.text.Values;
@@ -313,6 +314,9 @@ final class SharePartition {
         }
         long nowMs = led.nowMs();
         window.advance(nowMs);
+        if (acknowledgements.stream().anyMatch(one -> one.decision().delayMs().isPresent())) {
+            window.setRetention(led.node().retentionMs(led.id.topicId()));
+        }
         List<ErrorCode> codes = atomic
                 ? List.of(window.applyAll(worker.holder, acknowledgements, nowMs))
                 : window.applyEach(worker.holder, acknowledgements, nowMs);
@@ -400,6 +404,11 @@ final class SharePartition {
                     && !read.found().isEmpty()
                     && open != null
                     && open.window().holds(worker.holder, read.found().get(0))) {
+                RecordBatch batch = new RecordBatch();
+                for (ByteBuffer buffer : read.batches()) {
+                    batch.wrap(buffer, buffer.position());
+                    open.window().setTimestamp(batch.baseOffset(), batch.nextOffset(), batch.maxTimestamp());
+                }
                 then.accept(read.batches(), read.found());
                 return;
             }

@@ -191,6 +191,7 @@ final class WindowScan implements PartitionReader.Receiver {
         if (!full) {
             window.skipTo(batch.nextOffset());
         }
+        window.setTimestamp(batch.baseOffset(), batch.nextOffset(), batch.maxTimestamp());
         window.endBatch(batch.leaderEpoch());
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.features.queues.grpc;
 
+import io.lograft.broker.request.Refusal;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -179,17 +180,15 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
         require(sent.getRangesCount() > 0, "decisions must have a range");
         TopicIdPartition partition = partition(sent.getPartition());
         List<Acknowledgement> decisions = new ArrayList<>(sent.getRangesCount());
-        // By the index of its first record: why a range is refused, or null for the one after it.
-        NavigableMap<Integer, @Nullable String> problems = new TreeMap<>();
+        // By the index of the first record that has the decision.
+        NavigableMap<Integer, QueueDecision> byIndex = new TreeMap<>();
         int records = 0;
         for (LeaseRange range : sent.getRangesList()) {
             Acknowledgement one = acknowledgement(range);
-            String problem = queues.problem(partition.topicId(), one.decision());
-            if (problem != null) {
-                problems.put(records, problem);
-                problems.put(records + one.length(), null);
+            if (records == 0 || one.decision().hasDetails() || byIndex.lastEntry().getValue().hasDetails()) {
+                byIndex.put(records, one.decision());
             }
-            decisions.add(problem == null ? one : one.refused());
+            decisions.add(queues.problem(one.decision()) == null ? one : one.refused());
             records += one.length();
         }
         int count = records;
@@ -197,30 +196,31 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
         unanswered += count;
         open.acknowledge(admitted, partition, decisions, false, codes -> {
             LeaseResult.Builder result = outgoing.addResultsBuilder().setId(id);
-            addFailures(result, codes, count, problems);
+            addFailures(result, partition.topicId(), codes, count, byIndex);
             unanswered -= count;
             unsent += result.getFailuresCount() + 1;
             sendSoon();
         });
     }
 
-    private static void addFailures(
+    private void addFailures(
             LeaseResult.Builder result,
+            TopicId about,
             List<ErrorCode> codes,
             int count,
-            NavigableMap<Integer, @Nullable String> problems) {
+            NavigableMap<Integer, QueueDecision> byIndex) {
         for (int first = 0, end; first < codes.size(); first = end) {
             ErrorCode code = codes.get(first);
             end = first + 1;
-            while (end < codes.size() && codes.get(end) == code && !problems.containsKey(end)) {
+            while (end < codes.size() && codes.get(end) == code && !byIndex.containsKey(end)) {
                 end++;
             }
             if (code != ErrorCode.NONE) {
-                String problem = code == ErrorCode.INVALID_REQUEST ? problems.get(first) : null;
+                Refusal why = queues.explain(code, about, Objects.requireNonNull(byIndex.floorEntry(first)).getValue());
                 result.addFailuresBuilder()
                         .setIndex(first)
                         .setLength(codes.size() == 1 ? count : end - first)
-                        .setError(Messages.error(code, problem == null ? ShareSession.explain(code) : problem));
+                        .setError(Messages.error(why.code(), why.message()));
             }
         }
     }

@@ -50,6 +50,9 @@ final class Slot {
 
     Place place = Place.UNKNOWN;
 
+    /** The largest timestamp of its batch, from which retention counts; -1 if unknown. Pages do not store it, since every delivery reads the batch. */
+    long timestampMs = -1;
+
     /** A hash of its key; 0 for none. */
     long key;
 

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * dead states end in {@code FINISHED}. A delivery that ends without an answer is a failure only for one of the {@link Suspects}.
  */
 public final class Window {
+    /** Refuses a release whose delay would end after retention may have deleted the record. */
+    public static final ErrorCode OUTLASTS_RETENTION = ErrorCode.OFFSET_OUT_OF_RANGE;
+
     /** Further than any read goes. */
     private static final long GAP_BYTES = Integer.MAX_VALUE;
 
@@ -72,6 +75,7 @@ public final class Window {
     private long changes;
     private long openedMs;
     private long reasonBytes;
+    private long retentionMs = -1;
 
     /** False only if no slot is delayed, or behind a parked record. */
     private boolean mayHaveIdle;
@@ -161,6 +165,11 @@ public final class Window {
             reorder();
             parked.wakeAll();
         }
+    }
+
+    /** Takes the topic's {@code retention.ms}, or -1 if it deletes no record by age. */
+    public void setRetention(long ms) {
+        retentionMs = ms;
     }
 
     private void reorder() {
@@ -291,6 +300,14 @@ public final class Window {
         if (endOffset > placeBaseOffset && endOffset <= placeEndOffset) {
             endEpoch = leaderEpoch;
             epochs.onBatch(leaderEpoch, placeBaseOffset);
+        }
+    }
+
+    /** Takes the largest timestamp of a batch that was scanned, or read for a delivery. */
+    public void setTimestamp(long baseOffset, long nextOffset, long timestampMs) {
+        int found = indexOf(baseOffset);
+        for (int i = found < 0 ? -found - 1 : found; i < slots.size() && slots.get(i).offset < nextOffset; i++) {
+            slots.get(i).timestampMs = timestampMs;
         }
     }
 
@@ -571,7 +588,7 @@ public final class Window {
         return codes.isEmpty() ? List.of(ErrorCode.NONE) : codes;
     }
 
-    /** Why the acknowledgement is refused, or {@code NONE}. */
+    /** Why the acknowledgement is refused, or {@code NONE}. {@link #OUTLASTS_RETENTION} is not meant for clients. */
     ErrorCode check(Holder holder, Acknowledgement acknowledgement) {
         if (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED
                 || (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW && !settings.renews())) {
@@ -601,8 +618,16 @@ public final class Window {
                     || (acknowledgement.deliveryCount() != 0 && acknowledgement.deliveryCount() != slot.deliveries)) {
                 return ErrorCode.LOCK_LOST;
             }
+            if (outlastsRetention(slot, acknowledgement.decision().delayMs().orElse(0))) {
+                return OUTLASTS_RETENTION;
+            }
         }
         return ErrorCode.NONE;
+    }
+
+    private boolean outlastsRetention(Slot slot, long delayMs) {
+        long ageMs = slot.timestampMs < 0 ? 0 : Math.max(0, advancedMs - slot.timestampMs);
+        return delayMs > 0 && retentionMs >= 0 && ageMs + delayMs >= retentionMs;
     }
 
     private static boolean mayDecide(Holder holder, long lockId, Slot slot) {

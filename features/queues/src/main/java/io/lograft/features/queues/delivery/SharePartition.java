@@ -200,6 +200,7 @@ final class SharePartition {
     /** Locks records for the worker. Their delivery must wait for {@code stored}, which is not called if there are none. */
     Taken take(Attachment worker, Limit limit, StateWrites.Waiter stored) {
         decline(worker);
+        load.allowBeginning();
         if (open == null || !open.writes().failure().isEmpty()) {
             return Taken.NONE;
         }
@@ -267,6 +268,7 @@ final class SharePartition {
 
     /** What a fetch could take. A window without room counts as any amount, since waiting would bring no more. */
     long availableBytes(Attachment worker) {
+        load.allowBeginning();
         if (open == null || !hasRecordsFor(worker)) {
             return 0;
         }

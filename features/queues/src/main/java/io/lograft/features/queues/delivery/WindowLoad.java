@@ -37,6 +37,7 @@ final class WindowLoad {
     private final ParkedRecords parked = new ParkedRecords();
     private String lastFailure = "no response";
     private boolean unknownQueue;
+    private boolean mayBegin;
 
     /** {@code mayHold} charges the bytes of the pages so far. The load ends if it returns false. */
     WindowLoad(QueueLeadership led, LongPredicate mayHold, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
@@ -50,31 +51,40 @@ final class WindowLoad {
         return lastFailure;
     }
 
-    /** Whether the last claim found neither a state nor a member. */
+    /** Whether the last claim found no state, and no worker for which to begin one. */
     boolean isUnknownQueue() {
         return unknownQueue;
     }
 
+    /** A worker asks for records. Until then the load proposes no start, because a decision may name the wrong topic. */
+    void allowBeginning() {
+        mayBegin = true;
+    }
+
     void start() {
         String reset = QueueSettings.of(led.node().image(), led.group).offsetReset();
-        claim(reset, ShareState.newBuilder().setOffset(reset.equals("earliest") ? 0 : -1));
+        claim(reset, ShareState.newBuilder().setOffset(mayBegin && reset.equals("earliest") ? 0 : -1));
     }
 
     private void claim(String reset, ShareState.Builder initial) {
+        boolean begins = mayBegin;
         led.send(initial.setClaim(ShareClaim.newBuilder().setLeaderEpoch(led.leaderEpoch)), response -> {
             unknownQueue = response.code() == ErrorCode.UNKNOWN_GROUP;
             if (response.code() == ErrorCode.FENCED_LEADER_EPOCH) {
                 onFenced.run();
             } else if (response.failed()) {
                 lastFailure = response.error().getMessage();
-                led.schedule(REFUSED_RETRY_MS, () -> claim(reset, initial));
+                led.schedule(REFUSED_RETRY_MS, begins ? () -> claim(reset, initial) : this::start);
             } else if (response.stored() != null) {
                 led.node().starts().endTurn(led);
                 ShareState.Builder claimed = response.stored().toBuilder();
                 claimed.getClaimBuilder().clearPages();
                 onPages(claimed.build(), response.stored().getClaim().getPagesList());
-            } else {
+            } else if (begins) {
                 search(reset);
+            } else {
+                unknownQueue = !mayBegin;
+                led.schedule(mayBegin ? 0 : REFUSED_RETRY_MS, this::start);
             }
         });
     }

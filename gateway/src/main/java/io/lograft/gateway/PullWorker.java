@@ -35,8 +35,13 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
     private static final long IDLE_MS = 10_000;
     private static final long JOIN_MS = 8_000;
 
-    /** An empty response must mean that the leaders had time to answer. */
+    /** A fetch that keeps failing is repeated within this time. */
     private static final long WAIT_MIN_MS = 500;
+
+    /** After a wait without records, the leaders have this long to confirm that none is due. */
+    private static final long CONFIRM_MS = 3_000;
+
+    private static final long CONFIRM_POLL_MS = 20;
 
     /** The member with its streams. */
     private static final long BYTES = 32 << 10;
@@ -101,8 +106,7 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
                         ErrorCode.TIMED_OUT,
                         "the queue's coordinator has not answered within " + JOIN_MS + " ms; pull again")));
         early.put(call, () -> {
-            long sinceMs = here.loop().clock().monotonicMs();
-            call.unlessRecordsWithin(Math.max(WAIT_MIN_MS, waitMs), () -> endWait(call, sinceMs));
+            call.unlessRecordsWithin(Math.max(WAIT_MIN_MS, waitMs), () -> endWait(call, here.loop().clock().monotonicMs()));
             pulls.add(call);
         });
         return track(call.result, () -> {
@@ -111,20 +115,28 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
         });
     }
 
-    /** A partition that could not be asked may have records, so that is an error rather than an empty response. */
-    private void endWait(PullCall call, long sinceMs) {
-        OptionalInt unreached = IntStream.range(0, member.partitionCount())
-                .filter(partition -> member.leaseOf(partition) == null)
-                .findFirst();
-        if (unreached.isPresent()) {
-            call.fail(new LograftException(
-                    ErrorCode.NO_LEADER,
-                    "no record has arrived, and partition " + unreached.getAsInt()
-                            + " has no leader that this node reaches; pull again"));
-        } else if (fetchFailedMs >= Math.max(sinceMs, here.loop().clock().monotonicMs() - WAIT_MIN_MS)) {
+    /** A partition may have records until its leader has said that it has none, so anything else is an error rather than an empty response. */
+    private void endWait(PullCall call, long endedMs) {
+        long nowMs = here.loop().clock().monotonicMs();
+        List<Integer> unconfirmed = IntStream.range(0, Math.max(1, member.partitionCount()))
+                .filter(partition -> {
+                    Lease lease = member.leaseOf(partition);
+                    return lease == null || !lease.confirmNothingDue(endedMs);
+                })
+                .boxed()
+                .toList();
+        boolean late = nowMs >= endedMs + CONFIRM_MS;
+        if ((late || unconfirmed.isEmpty()) && fetchFailedMs >= nowMs - WAIT_MIN_MS) {
             call.fail(Failures.of(fetchFailure));
-        } else {
+        } else if (unconfirmed.isEmpty()) {
             call.finish();
+        } else if (late) {
+            call.fail(new LograftException(
+                    member.leaseOf(unconfirmed.get(0)) == null ? ErrorCode.NO_LEADER : ErrorCode.NOT_READY,
+                    "no record has arrived, and no leader of partition " + unconfirmed.get(0) + " has confirmed within "
+                            + CONFIRM_MS + " ms that none is due; pull again"));
+        } else {
+            call.unlessRecordsWithin(CONFIRM_POLL_MS, () -> endWait(call, endedMs));
         }
     }
 

@@ -3,6 +3,7 @@ package io.lograft.torture.sim;
 import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_ACCEPT;
 import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
@@ -18,11 +19,14 @@ import io.lograft.proto.v1.AcknowledgeRequest;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
+import io.lograft.proto.v1.CreateTopicRequest;
+import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteGroupRequest;
 import io.lograft.proto.v1.DeleteGroupResponse;
 import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
 import io.lograft.proto.v1.PullRequest;
+import io.lograft.proto.v1.PullResponse;
 import io.lograft.proto.v1.QueuePartition;
 import io.lograft.proto.v1.QueueRecord;
 import java.util.ArrayList;
@@ -152,6 +156,81 @@ class PulledQueueTest {
         assertEquals(Set.of(ErrorCode.UNKNOWN_GROUP), decide(0, List.of(QueueRecord.getDefaultInstance()), ACCEPT));
     }
 
+    @Test
+    void anAcknowledgementBeginsNoTopicInAQueueThatHasMembers() {
+        start(1, Map.of());
+        region.call(
+                Rpc.CREATE_TOPIC,
+                CreateTopicRequest.newBuilder()
+                        .setName("other")
+                        .setPartitions(1)
+                        .build(),
+                CreateTopicResponse::getError);
+        List<QueueRecord> held = pullAll(0);
+        AcknowledgeRequest wrong = AcknowledgeRequest.newBuilder()
+                .setQueue(QueueWorkload.QUEUE)
+                .setTopic("other")
+                .addAcknowledgements(QueueDecisions.message(QueueRecord.getDefaultInstance(), ACCEPT))
+                .build();
+        assertEquals(
+                ErrorCode.UNKNOWN_GROUP,
+                Failures.code(call(1, Rpc.ACKNOWLEDGE, wrong).getResults(0).getError()));
+        assertEquals(region.partitions().size(), sum(partition -> 1));
+        assertEquals(Set.of(ErrorCode.NONE), decide(1, held, ACCEPT));
+    }
+
+    @Test
+    void aReleaseMustEndBeforeRetentionDeletesTheRecord() {
+        start(1, Map.of(QueueSettings.WINDOW, "100"));
+        region.call(
+                Rpc.ALTER_CONFIG,
+                AlterConfigRequest.newBuilder()
+                        .setResource(ConfigResource.newBuilder().setTopic(Workload.TOPIC))
+                        .putSet("retention.ms", "140000")
+                        .build(),
+                AlterConfigResponse::getError);
+        region.writeBatches(300);
+        QueueDecision later = new QueueDecision(QUEUE_OUTCOME_RELEASE, OptionalLong.of(80_000), "", 0);
+        assertEquals(records(), decideAll(later, 1));
+        scheduler.runFor(80_000);
+        // Most of these records were parked, and the second window restores their locks.
+        List<QueueRecord> held = pullAll(0);
+        assertEquals(Set.of(ErrorCode.INVALID_REQUEST), decide(1, held, later));
+        cutPower();
+        assertEquals(Set.of(ErrorCode.INVALID_REQUEST), decide(1, held, later));
+        assertEquals(
+                Set.of(ErrorCode.NONE),
+                decide(1, held, new QueueDecision(QUEUE_OUTCOME_RELEASE, OptionalLong.of(1_000), "", 0)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aPullIsNotEmptyWhileALeaderOrTheCoordinatorIsSilent(int silent) {
+        start(30, Map.of());
+        decideAll(new QueueDecision(QUEUE_OUTCOME_RELEASE, OptionalLong.of(5_000), "", 0), 1);
+        int asked = (silent + 1) % Simulation.NODES;
+        assertEquals(List.of(), pull(asked));
+        scheduler.runFor(5_000);
+        List<SimulatedNode> nodes = region.cluster().nodes();
+        region.cluster()
+                .network()
+                .isolate(
+                        nodes.get(silent).node(),
+                        nodes.stream().map(SimulatedNode::node).toList());
+
+        long pulled = 0;
+        for (boolean empty = false; !empty; ) {
+            List<PullResponse> replies = new ArrayList<>();
+            List<Closed> failures = new ArrayList<>();
+            begin(asked, Rpc.PULL, pullRequest(0), replies, failures);
+            scheduler.runUntil("the pull ends", () -> replies.size() + failures.size() > 0, Simulation.WAIT_MS);
+            failures.forEach(cause -> assertTrue(cause.code().retriable(), cause.toString()));
+            pulled += replies.stream().mapToInt(PullResponse::getRecordsCount).sum();
+            empty = replies.contains(PullResponse.getDefaultInstance());
+        }
+        assertEquals(records(), pulled);
+    }
+
     private long records() {
         scheduler.runFor(100);
         return region.ends().stream().mapToLong(end -> end).sum();
@@ -196,15 +275,16 @@ class PulledQueueTest {
     }
 
     private List<QueueRecord> pull(int node) {
-        PullRequest.Builder request =
-                PullRequest.newBuilder().setMaxRecords(1_000).setWaitMs(2_000);
-        return call(
-                        node,
-                        Rpc.PULL,
-                        request.setQueue(QueueWorkload.QUEUE)
-                                .setTopic(Workload.TOPIC)
-                                .build())
-                .getRecordsList();
+        return call(node, Rpc.PULL, pullRequest(2_000)).getRecordsList();
+    }
+
+    private static PullRequest pullRequest(int waitMs) {
+        return PullRequest.newBuilder()
+                .setQueue(QueueWorkload.QUEUE)
+                .setTopic(Workload.TOPIC)
+                .setMaxRecords(1_000)
+                .setWaitMs(waitMs)
+                .build();
     }
 
     private Set<ErrorCode> decide(int node, List<QueueRecord> records, QueueDecision decision) {
@@ -218,8 +298,16 @@ class PulledQueueTest {
 
     /** Makes one attempt, which must succeed. */
     private <Q, P> P call(int node, CallType<Q, P> type, Q request) {
-        SimulatedClient client = region.operator().client();
         List<P> replies = new ArrayList<>();
+        List<Closed> failures = new ArrayList<>();
+        begin(node, type, request, replies, failures);
+        scheduler.runUntil(type.name() + " ends", () -> replies.size() + failures.size() > 0, Simulation.WAIT_MS);
+        assertEquals(List.of(), failures);
+        return replies.get(0);
+    }
+
+    private <Q, P> void begin(int node, CallType<Q, P> type, Q request, List<P> replies, List<Closed> failures) {
+        SimulatedClient client = region.operator().client();
         CallHandler<P> handler = new CallHandler<>() {
             @Override
             public void onReply(P reply) {
@@ -228,12 +316,10 @@ class PulledQueueTest {
 
             @Override
             public void onFailure(Closed cause) {
-                throw new AssertionError(type.name() + " failed: " + cause);
+                failures.add(cause);
             }
         };
         Address address = region.cluster().clientAddresses().get(node);
         client.loop().execute(() -> client.net().call(address, type, request, 30_000, client.loop(), handler));
-        scheduler.runUntil(type.name() + " is answered", () -> !replies.isEmpty(), Simulation.WAIT_MS);
-        return replies.get(0);
     }
 }

@@ -94,6 +94,14 @@ public final class Lease {
     private long pingedMs = -1;
     private long turn;
 
+    /** When the check for due records that is in progress was sent. Like the next, it is forgotten when the partitions change. */
+    private long checkedMs = Long.MIN_VALUE;
+
+    /** When the last check that found no due record was sent. */
+    private long nothingDueMs = Long.MIN_VALUE;
+
+    private boolean checksDue;
+
     Lease(Net net, EventLoop loop, Address leader, QueueStart start, long workerId, Owner owner) {
         this.loop = loop;
         this.owner = owner;
@@ -126,11 +134,24 @@ public final class Lease {
     void read(TopicId topic, List<Integer> led) {
         if (!led.equals(partitions)) {
             partitions = led;
+            checkedMs = Long.MIN_VALUE;
+            nothingDueMs = Long.MIN_VALUE;
             outgoing.getPartitionsBuilder()
                     .clear()
                     .setTopicId(ByteString.copyFrom(topic.toBytes()))
                     .addAllPartitions(led);
         }
+    }
+
+    /** Whether the leader has confirmed that no record was due at this monotonic time or later. If it has not, it is asked. */
+    public boolean confirmNothingDue(long sinceMs) {
+        if (nothingDueMs < sinceMs && !checksDue) {
+            checksDue = true;
+            checkedMs = loop.clock().monotonicMs();
+            outgoing.setCheckDue(true);
+            flush();
+        }
+        return nothingDueMs >= sinceMs;
     }
 
     /** Whether it can fetch now. */
@@ -239,6 +260,7 @@ public final class Lease {
         if (outgoing.getDecisionsCount() > 0
                 || outgoing.hasFetch()
                 || outgoing.getCancel()
+                || outgoing.getCheckDue()
                 || outgoing.hasPartitions()
                 || outgoing.hasStart()
                 || outgoing.getReturnAll()) {
@@ -301,6 +323,10 @@ public final class Lease {
             takesDetails |= response.getTakesDetails();
             lockId = response.getLockId();
             broughtSuspect = response.getHasSuspect();
+            if (response.hasNothingDue()) {
+                checksDue = false;
+                nothingDueMs = response.getNothingDue() ? checkedMs : nothingDueMs;
+            }
             response.getResultsList().forEach(this::onResult);
             // A result's receiver may have ended the worker.
             if (closed) {

@@ -107,6 +107,10 @@ final class Attachment {
                 () -> then.accept(0));
     }
 
+    void checkDue(Consumer<Boolean> then) {
+        post(at -> at.checkDue(this, none -> own.execute(() -> then.accept(none))), () -> then.accept(false));
+    }
+
     void returnAll() {
         post(at -> at.returnAll(this), () -> {});
     }

@@ -1,6 +1,5 @@
 package io.lograft.features.queues.delivery;
 
-import io.lograft.proto.batch.RecordBatch;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Timer;
 import io.lograft.base.text.Values;
@@ -13,6 +12,7 @@ import io.lograft.features.queues.window.Taken;
 import io.lograft.features.queues.window.Window;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueueOutcome;
@@ -63,6 +63,7 @@ final class SharePartition {
     private final long openedMs;
     private @Nullable Open open;
     private final WindowLoad load;
+    private final DueChecks dueChecks;
 
     /** Decisions about stored locks, which wait until the window has its stored records. Each runs with the code that ends its wait. */
     private final List<Consumer<ErrorCode>> early = new ArrayList<>(0);
@@ -78,6 +79,10 @@ final class SharePartition {
     private String storedProblem = "";
     private String undecodable = "";
     private long undecodableUntilMs;
+
+    /** Until then, records that are due are delayed because their read has failed. */
+    private long unreadableUntilMs;
+
     private long chargedPageBytes;
     private long chargedSlotBytes;
     private boolean pumpDue;
@@ -87,6 +92,7 @@ final class SharePartition {
         this.onClosed = onClosed;
         this.openedMs = led.nowMs();
         this.load = new WindowLoad(led, pageBytes -> chargeOrClose(0, pageBytes), this::onLoaded, this::onFenced);
+        this.dueChecks = new DueChecks(led, this::pumpSoon);
     }
 
     void load() {
@@ -104,7 +110,8 @@ final class SharePartition {
         if (pageBytes > 0 && allPageBytes > node.loadedPageBytesMax()) {
             close(new Refusal(
                     ErrorCode.THROTTLED,
-                    "the parked records of " + led.id + " cannot be loaded, because those of this node would take at least "
+                    "the parked records of " + led.id
+                            + " cannot be loaded, because those of this node would take at least "
                             + allPageBytes + " bytes, more than 60% of connection.state.bytes.max=" + pool.bytesMax()
                             + "; raise that setting, or move leaders to other nodes"));
             return false;
@@ -188,6 +195,7 @@ final class SharePartition {
 
     void detach(Attachment worker) {
         attached.remove(worker);
+        dueChecks.forget(worker);
         waiting.remove(worker);
         decline(worker);
         if (open != null) {
@@ -235,6 +243,11 @@ final class SharePartition {
             waiting.add(worker);
         }
         return waits;
+    }
+
+    /** See {@link DueChecks#add}. */
+    void checkDue(Attachment worker, Consumer<Boolean> then) {
+        dueChecks.add(worker, then);
     }
 
     /** Queues the worker if others wait and it is not its turn. Returns whether it did. */
@@ -418,7 +431,8 @@ final class SharePartition {
             if (open != null) {
                 if (read.failed()
                         && read.logStartOffset() <= taken.records().get(0).offset()) {
-                    open.window().delay(taken.records(), led.nowMs() + TICK_MS);
+                    unreadableUntilMs = led.nowMs() + TICK_MS;
+                    open.window().delay(taken.records(), unreadableUntilMs);
                 }
                 open.window().dropBelow(read.logStartOffset());
             }
@@ -454,6 +468,9 @@ final class SharePartition {
             open.deadLetters().proceed();
             charge(grownBytes(window), window.parked().bytes());
             tickAt(Math.max(led.nowMs() + TICK_MIN_MS, window.nextDueMs()));
+            if (open.writes().failure().isEmpty() && led.nowMs() >= unreadableUntilMs) {
+                dueChecks.review(window, open.writes().isBusy());
+            }
             if (woken == null && !waiting.isEmpty() && hasRecords()) {
                 waiting.stream().filter(this::hasRecordsFor).findFirst().ifPresent(next -> {
                     woken = next;
@@ -559,6 +576,7 @@ final class SharePartition {
         }
         charge(0, 0);
         endEarlyWaits(why.code());
+        dueChecks.close();
         onClosed.run();
         attached.forEach(worker -> worker.end(why));
         attached.clear();

@@ -17,6 +17,7 @@ import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.LeaseResponse;
 import io.lograft.proto.v1.QueueOutcome;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -317,6 +318,22 @@ public final class ShareSession {
             counted.accept(bytes);
             if (counted.getCount() == partitions) {
                 then.accept(counted.getSum());
+            }
+        }));
+    }
+
+    /** Reports true once each wanted partition has had no record left to deliver, and false if one could not be checked. */
+    public void checkDue(Request request, Consumer<Boolean> then) {
+        if (wanted.isEmpty() || wanted.stream().anyMatch(id -> queues.refusal(request, group, id) != null)) {
+            then.accept(false);
+            return;
+        }
+        int partitions = wanted.size();
+        List<Boolean> results = new ArrayList<>();
+        wanted.forEach(id -> attach(id).checkDue(none -> {
+            results.add(none);
+            if (results.size() == partitions) {
+                then.accept(!results.contains(false));
             }
         }));
     }

@@ -1,6 +1,5 @@
 package io.lograft.features.queues.grpc;
 
-import io.lograft.broker.request.Refusal;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -11,6 +10,7 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.features.queues.delivery.Fetched;
 import io.lograft.features.queues.delivery.Queues;
@@ -57,6 +57,7 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
     /** Results and responses since the link was last ready. */
     private int unsent;
 
+    private boolean checksDue;
     private boolean sendDue;
     private boolean over;
 
@@ -122,6 +123,15 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
                     "send one fetch at a time, for 1 record or more");
             nextFetch = request.getFetch();
         }
+        if (request.getCheckDue()) {
+            require(!checksDue, "send one check_due at a time");
+            checksDue = true;
+            open.checkDue(open.admitDecisions(caller), none -> {
+                checksDue = false;
+                outgoing.setNothingDue(none);
+                send();
+            });
+        }
         if (request.equals(LeaseRequest.getDefaultInstance())) {
             unsent++;
             link.send(LeaseResponse.getDefaultInstance());
@@ -185,7 +195,9 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
         int records = 0;
         for (LeaseRange range : sent.getRangesList()) {
             Acknowledgement one = acknowledgement(range);
-            if (records == 0 || one.decision().hasDetails() || byIndex.lastEntry().getValue().hasDetails()) {
+            if (records == 0
+                    || one.decision().hasDetails()
+                    || byIndex.lastEntry().getValue().hasDetails()) {
                 byIndex.put(records, one.decision());
             }
             decisions.add(queues.problem(one.decision()) == null ? one : one.refused());
@@ -216,7 +228,10 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
                 end++;
             }
             if (code != ErrorCode.NONE) {
-                Refusal why = queues.explain(code, about, Objects.requireNonNull(byIndex.floorEntry(first)).getValue());
+                Refusal why = queues.explain(
+                        code,
+                        about,
+                        Objects.requireNonNull(byIndex.floorEntry(first)).getValue());
                 result.addFailuresBuilder()
                         .setIndex(first)
                         .setLength(codes.size() == 1 ? count : end - first)
@@ -265,7 +280,7 @@ public final class LeaseStream implements LinkHandler<LeaseRequest> {
         sendDue = false;
         LeaseResponse response = outgoing.setTakesDetails(queues.takesDetails()).build();
         outgoing = LeaseResponse.newBuilder();
-        if (!over && (response.getFetched() || response.getResultsCount() > 0)) {
+        if (!over && (response.getFetched() || response.hasNothingDue() || response.getResultsCount() > 0)) {
             unsent++;
             link.send(response);
             gateReading();

@@ -46,7 +46,11 @@ public final class Window {
     private static final long IDLE_MS = 500;
 
     /** A suspect that was due at {@code dueMs}, and waits until {@code untilMs} for the sake of other records. */
-    private record Postponed(Slot slot, long dueMs, long untilMs) {}
+    private record Postponed(Slot slot, long dueMs, long untilMs) {
+        boolean isWaiting() {
+            return slot.state == State.DELAYED && slot.dueMs == untilMs;
+        }
+    }
 
     private static final Comparator<Slot> BY_OFFSET = Comparator.comparingLong(slot -> slot.offset);
 
@@ -146,7 +150,7 @@ public final class Window {
             return;
         }
         for (Postponed each : postponed) {
-            if (each.slot().state == State.DELAYED && each.slot().dueMs == each.untilMs()) {
+            if (each.isWaiting()) {
                 offer(each.slot(), each.dueMs());
                 changes++;
             }
@@ -427,6 +431,16 @@ public final class Window {
 
     public boolean hasRecords() {
         return hasDeliverable() || suspects.next() != null;
+    }
+
+    /** Whether a record is due, or locked for this worker and not yet left to a lock ID. Those that are not scanned yet do not count. */
+    public boolean hasDue(Holder holder, long nowMs) {
+        return hasRecords()
+                || hasUnread()
+                || parked.isTruncating()
+                || nextDueMs() <= nowMs
+                || postponed.stream().anyMatch(each -> each.dueMs() <= nowMs && each.isWaiting())
+                || (holder.holdsRecords() && slots.stream().anyMatch(slot -> holder.equals(slot.holder)));
     }
 
     public boolean hasRecordsFor(Holder holder) {

@@ -41,6 +41,7 @@ public final class Gateway {
     private final RequestListener listener;
     private final InFlightBudget published;
     private final InFlightBudget fetched;
+    private final InFlightBudget pullWorkers;
     private final OpenWork work = new OpenWork();
     private final Map<EventLoop, LoopGateways> loops = new ConcurrentHashMap<>();
 
@@ -59,6 +60,7 @@ public final class Gateway {
         this.listener = listener;
         this.published = new InFlightBudget(settings.bytesMax());
         this.fetched = new InFlightBudget(settings.bytesMax());
+        this.pullWorkers = new InFlightBudget(settings.bytesMax() / 2);
     }
 
     /** Registers with the client port. */
@@ -163,6 +165,11 @@ public final class Gateway {
         return fetched;
     }
 
+    /** The part of {@link #published} that {@link PullWorker}s take. The other half stays for publishers. */
+    InFlightBudget pullWorkers() {
+        return pullWorkers;
+    }
+
     MemoryPool responses() {
         return settings.responses();
     }
@@ -195,7 +202,7 @@ public final class Gateway {
 
     /** Ends everything at once; what is not answered fails. From any thread. */
     public void close() {
-        work.stop();
+        var unused = work.stop();
         loops.forEach((loop, gateways) -> loop.run(() -> gateways.forEach(LoopGateway::close)));
     }
 }

@@ -35,6 +35,7 @@ import io.lograft.proto.v1.Acks;
 import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.SubscribeGroup;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ final class LoopGateway {
     private final PieceReader reader;
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
     private final Map<SharedTails.Key, SharedTails> tails = new HashMap<>();
-    private final Map<PullWorker.Key, PullWorker> pullWorkers = new HashMap<>();
+    private final Map<PullWorker.Key, PullWorker> pullWorkers = new LinkedHashMap<>();
     private ProducerCore shared;
     private SmallStreams smallStreams;
     private long usedMs;

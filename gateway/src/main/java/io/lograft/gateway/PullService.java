@@ -105,10 +105,9 @@ final class PullService {
         LoopGateway here = gateway.of(loop, peer);
         return here.topics().findAll(List.of(topic)).thenCompose(found -> {
             TopicId id = Objects.requireNonNull(found.get(topic)).id();
-            return call.apply(here.pullWorkers()
-                    .computeIfAbsent(
-                            new PullWorker.Key(queue, id),
-                            key -> PullWorker.open(gateway, here, key, start, peer.address())));
+            PullWorker.Key key = new PullWorker.Key(queue, id);
+            PullWorker known = here.pullWorkers().get(key);
+            return call.apply(known != null ? known : PullWorker.open(gateway, here, key, start, peer.address()));
         });
     }
 

@@ -4,7 +4,6 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicId;
-import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.client.core.Failures;
 import io.lograft.client.core.queue.Lease;
 import io.lograft.client.core.queue.LeasedRecord;
@@ -19,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -46,6 +44,12 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
     /** The member with its streams. */
     private static final long BYTES = 32 << 10;
 
+    /** For one identity and loop. An idle one makes room for another. */
+    private static final int WORKERS_MAX = 64;
+
+    /** A worker that ends waits this long for its leaders. */
+    private static final long DRAIN_MS = 3_000;
+
     record Key(String queue, TopicId topic) {}
 
     private final Gateway gateway;
@@ -64,6 +68,7 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
     private long fetchFailedMs = Long.MIN_VALUE;
     private boolean joining;
     private boolean pumpDue;
+    private boolean draining;
     private boolean ended;
 
     private PullWorker(Gateway gateway, LoopGateway here, Key key, QueueStart start, String host) {
@@ -79,15 +84,27 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
         if (gateway.work().isStopping()) {
             throw stopping();
         }
-        InFlightBudget budget = gateway.published();
-        // Idle workers must leave room for publishers.
-        if (budget.bytesInFlight() > budget.bytesMax() / 2 || !budget.tryTake(BYTES)) {
+        if (here.pullWorkers().size() >= WORKERS_MAX) {
+            here.pullWorkers().values().stream()
+                    .filter(PullWorker::isIdle)
+                    .findFirst()
+                    .orElseThrow(() -> new LograftException(
+                            ErrorCode.THROTTLED,
+                            "this caller has calls in progress for " + WORKERS_MAX
+                                    + " queues, the most that a connection's thread serves; retry later"))
+                    .drain();
+        }
+        if (!gateway.pullWorkers().tryTake(BYTES)) {
             throw new LograftException(
                     ErrorCode.THROTTLED,
-                    "pending requests and queues that are pulled from take " + budget.bytesInFlight()
-                            + " bytes, more than half of gateway.bytes.max=" + budget.bytesMax() + "; retry later");
+                    "the queues that are pulled from take "
+                            + gateway.pullWorkers().bytesInFlight() + " bytes, half of gateway.bytes.max="
+                            + gateway.published().bytesMax() + "; retry later");
         }
+        gateway.published().take(BYTES);
+        gateway.work().begin();
         PullWorker worker = new PullWorker(gateway, here, key, start, host);
+        here.pullWorkers().put(key, worker);
         here.opened(worker);
         // This can fail the worker, which must have its first call by then.
         here.loop().execute(() -> worker.member.connectForPulls(key.topic()));
@@ -106,7 +123,9 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
                         ErrorCode.TIMED_OUT,
                         "the queue's coordinator has not answered within " + JOIN_MS + " ms; pull again")));
         early.put(call, () -> {
-            call.unlessRecordsWithin(Math.max(WAIT_MIN_MS, waitMs), () -> endWait(call, here.loop().clock().monotonicMs()));
+            call.unlessRecordsWithin(
+                    Math.max(WAIT_MIN_MS, waitMs),
+                    () -> endWait(call, here.loop().clock().monotonicMs()));
             pulls.add(call);
         });
         return track(call.result, () -> {
@@ -152,12 +171,16 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
         pumpSoon();
         return result.whenComplete((response, failed) -> here.loop().execute(() -> {
             forget.run();
-            idle.cancel();
-            if (!ended && early.isEmpty() && pulls.isEmpty() && acknowledgements.isEmpty()) {
+            if (!ended && !draining && isIdle()) {
+                idle.cancel();
                 idle = here.loop().schedule(IDLE_MS, this::drain);
             }
             pumpSoon();
         }));
+    }
+
+    private boolean isIdle() {
+        return early.isEmpty() && pulls.isEmpty() && acknowledgements.isEmpty();
     }
 
     @Override
@@ -219,11 +242,25 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
             early.clear();
         }
         pacing.fetch(member.leases(), pulls.stream().mapToLong(PullCall::credit).sum());
+        if (draining && member.leases().areQuiet()) {
+            onFailed(stopping());
+        }
     }
 
+    /** Ends once its fetches have, and their records are returned. Their locks would otherwise expire, and make them suspects. */
     @Override
     public void drain() {
-        onFailed(stopping());
+        if (draining || ended) {
+            return;
+        }
+        draining = true;
+        here.pullWorkers().remove(key, this);
+        idle.cancel();
+        idle = here.loop().schedule(DRAIN_MS, () -> onFailed(stopping()));
+        early.keySet().forEach(call -> call.fail(stopping()));
+        early.clear();
+        pulls.forEach(call -> call.fail(stopping()));
+        pumpSoon();
     }
 
     private static LograftException stopping() {
@@ -241,12 +278,14 @@ final class PullWorker implements GatewayStream, QueueMember.Worker {
         here.ended(this);
         pacing.release();
         gateway.published().release(BYTES);
+        gateway.pullWorkers().release(BYTES);
         early.keySet().forEach(call -> call.fail(why));
         pulls.forEach(call -> call.fail(why));
         acknowledgements.forEach(call -> call.fail(why));
         // A lease may be in the middle of a response.
         here.loop().execute(() -> {
             var unused = member.leave();
+            gateway.work().end();
         });
     }
 }

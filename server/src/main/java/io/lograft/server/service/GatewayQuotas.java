@@ -6,6 +6,7 @@ import io.lograft.base.CallType;
 import io.lograft.base.Closed;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.NetServer;
+import io.lograft.base.Peer;
 import io.lograft.base.StreamAcceptor;
 import io.lograft.base.StreamType;
 import io.lograft.broker.BrokerApi;
@@ -13,9 +14,13 @@ import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AcknowledgeRequest;
+import io.lograft.proto.v1.PullRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A port for the gateway's services that counts their messages against the caller's quota, on the node where they enter. */
 @NullMarked
@@ -24,7 +29,7 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
     public <Q, P> void serve(CallType<Q, P> type, CallAcceptor<Q, P> acceptor) {
         boolean fetches = type.name().equals(Rpc.PULL.name()) || type.name().equals(Rpc.READ_KEY.name());
         if (fetches || type.name().equals(Rpc.ACKNOWLEDGE.name())) {
-            port.serve(type, new ConsumerCallQuotas<>(broker, listener, fetches, acceptor));
+            port.serve(type, new ConsumerCallQuotas<>(broker, listener, fetches, forQueueReaders(acceptor)));
             return;
         }
         boolean publishes =
@@ -74,6 +79,29 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
                 }
             };
         });
+    }
+
+    /** A unary call of a queue takes memory and streams before any leader sees it, so its rights are checked here too. */
+    private <Q, P> CallAcceptor<Q, P> forQueueReaders(CallAcceptor<Q, P> acceptor) {
+        return (message, peer, loop, reply) -> {
+            Refusal denied = null;
+            if (message instanceof PullRequest pull) {
+                denied = denial(peer, RequestKind.PULL, pull.getQueue(), pull.getTopic());
+            } else if (message instanceof AcknowledgeRequest decisions) {
+                denied = denial(peer, RequestKind.ACKNOWLEDGE, decisions.getQueue(), decisions.getTopic());
+            }
+            if (denied == null) {
+                acceptor.accept(message, peer, loop, reply);
+            } else {
+                reply.fail(denied.code(), denied.message());
+            }
+        };
+    }
+
+    private @Nullable Refusal denial(Peer peer, RequestKind kind, String queue, String topic) {
+        Caller caller = new Caller(peer, listener, peer.clientId());
+        Refusal denied = broker.authorize(caller, kind, new Resource.Group(queue));
+        return denied != null ? denied : broker.authorize(caller, kind, new Resource.Topic(topic));
     }
 
     private static int size(Object message) {

@@ -13,6 +13,8 @@ import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AcknowledgeRequest;
+import io.lograft.proto.v1.AcknowledgeResponse;
 import io.lograft.proto.v1.AdminServiceGrpc;
 import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
@@ -28,6 +30,8 @@ import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.MemberStart;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
+import io.lograft.proto.v1.PullRequest;
+import io.lograft.proto.v1.PullResponse;
 import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.Subscribe;
 import io.lograft.proto.v1.TransactionServiceGrpc;
@@ -69,6 +73,41 @@ class RequestChainTest {
         }
         assertEquals(calls.size(), bench.answered.size());
         assertEquals(List.of(), bench.controller.asked);
+    }
+
+    @Test
+    void theUnaryCallsOfAQueueReachTheGatewayOnlyWithBothRights() {
+        bench.authorizer = (caller, kind, resource) ->
+                resource.equals(new Resource.Group("mine")) || resource.equals(new Resource.Topic("mine"));
+        bench.gateway = port -> {
+            port.serve(Rpc.PULL, (request, peer, loop, reply) -> reply.reply(PullResponse.getDefaultInstance()));
+            port.serve(
+                    Rpc.ACKNOWLEDGE,
+                    (request, peer, loop, reply) -> reply.reply(AcknowledgeResponse.getDefaultInstance()));
+        };
+        bench.serve();
+        for (String queue : List.of("mine", "theirs")) {
+            for (String topic : List.of("mine", "theirs")) {
+                ErrorCode expected =
+                        queue.equals("mine") && topic.equals("mine") ? ErrorCode.NONE : ErrorCode.NOT_ALLOWED;
+                assertEquals(
+                        expected,
+                        bench.status(
+                                Rpc.PULL,
+                                PullRequest.newBuilder()
+                                        .setQueue(queue)
+                                        .setTopic(topic)
+                                        .build()));
+                assertEquals(
+                        expected,
+                        bench.status(
+                                Rpc.ACKNOWLEDGE,
+                                AcknowledgeRequest.newBuilder()
+                                        .setQueue(queue)
+                                        .setTopic(topic)
+                                        .build()));
+            }
+        }
     }
 
     @Test

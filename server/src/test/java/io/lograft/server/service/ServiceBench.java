@@ -8,6 +8,7 @@ import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.base.NetServer;
 import io.lograft.base.StreamType;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A node with fake partitions and controller, and a client that talks to it, over the simulated network. */
@@ -52,6 +54,7 @@ final class ServiceBench implements RequestListener {
     final MetadataView view = new MetadataView(intake);
     Authorizer authorizer = Authorizer.ALLOW_ALL;
     Quotas quotas = Quotas.UNLIMITED;
+    Consumer<NetServer> gateway = port -> {};
     Function<BrokerCore, BrokerApi> api = core -> new BrokerApi(core, new BrokerExtensions());
     final Map<RequestKind, List<ErrorCode>> answered = new EnumMap<>(RequestKind.class);
     private final SimNode client = new SimNode(scheduler, "client");
@@ -72,8 +75,10 @@ final class ServiceBench implements RequestListener {
                 () -> List.of(1, 2, 3),
                 () -> List.of(1, 2, 3));
         SimNetServer server = network.server(node, address, List.of(nodeLoop));
-        new GrpcFrontEnd(api.apply(BrokerCore.of(chain, dataPlane, cluster, intake, intake, intake)), Listener.DEFAULT)
-                .serveClients(server);
+        GrpcFrontEnd frontEnd = new GrpcFrontEnd(
+                api.apply(BrokerCore.of(chain, dataPlane, cluster, intake, intake, intake)), Listener.DEFAULT);
+        frontEnd.serveClients(server);
+        gateway.accept(frontEnd.withQuotas(server));
         server.start();
     }
 

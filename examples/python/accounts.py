@@ -29,7 +29,7 @@ def book(stub: MessagingServiceStub, account: bytes, amount: int, command_id: st
         balance, last = 0, -1
         for event in events(stub, account):
             balance, last = balance + int(event.value), event.offset
-            if pb.Header(name="lograft-message-id", value=command_id.encode()) in event.headers:
+            if event.headers[-1:] == [pb.Header(name="lograft-message-id", value=command_id.encode())]:
                 return balance  # An earlier attempt has booked it.
         if balance + amount < 0:
             raise ValueError(f"the balance is only {balance}")

@@ -88,22 +88,24 @@ final class CheckedUnit {
     }
 
     void decided(AppendVerdict verdict, BitSet duplicates, @Nullable AppendRefusal refusal, int first) {
-        LograftException own = refusal == null ? null : Failures.of(refusal.getError());
-        LograftException others = own == null || refusal == null
-                ? null
-                : because(entries.get(refusal.getRecord() - first).index(), own);
+        int cause = refusal == null ? -1 : refusal.getRecord() - first;
+        // The condition of a repeat guards the new records, which then report its failure as their own.
+        boolean causeIsStored = refusal != null && verdict.getOffsets(refusal.getRecord()) >= 0;
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
             long offset = verdict.getOffsets(first + i);
-            if (offset >= 0 || own == null || others == null || refusal == null) {
+            if (offset >= 0 || refusal == null) {
                 outcome.onOffset(entry, partition, offset, entry.ownId() && duplicates.get(first + i));
-            } else if (refusal.getRecord() == first + i) {
+            } else if (i == cause || causeIsStored) {
                 outcome.onFailed(
                         entry,
-                        own,
+                        Failures.of(refusal.getError()),
                         refusal.hasActualOffset() ? OptionalLong.of(refusal.getActualOffset()) : OptionalLong.empty());
             } else {
-                outcome.onFailed(entry, others, OptionalLong.empty());
+                outcome.onFailed(
+                        entry,
+                        because(entries.get(cause).index(), Failures.of(refusal.getError())),
+                        OptionalLong.empty());
             }
         }
     }

@@ -24,7 +24,9 @@ import io.lograft.proto.v1.ReadKeyResponse;
 import io.lograft.proto.v1.ReadPartitionKeyRequest;
 import io.lograft.proto.v1.ReadPartitionKeyResponse;
 import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Serves {@code ReadKey}: asks the partition's leader, and asks again while that fails for a passing reason. Thread-safe. */
 @NullMarked
@@ -67,6 +69,11 @@ record KeyCalls(Gateway gateway, NodeMetadata metadata) implements CallAcceptor<
         private int failures;
         private String lastSeen = "";
 
+        /** The empty response of the key's partition, while the one that librdkafka would choose is asked. */
+        private @Nullable ReadKeyResponse empty;
+
+        private int librdkafkaPartition;
+
         Call(LoopGateway here, NodeMetadata metadata, ReadKeyRequest query, long deadlineMs) {
             this.here = here;
             this.metadata = metadata;
@@ -93,10 +100,13 @@ record KeyCalls(Gateway gateway, NodeMetadata metadata) implements CallAcceptor<
             int index = query.hasPartition()
                     ? query.getPartition()
                     : Murmur2.partition(query.getKey().toByteArray(), count);
+            CRC32 crc = new CRC32();
+            crc.update(query.getKey().asReadOnlyByteBuffer());
+            librdkafkaPartition = (int) (crc.getValue() % count);
             if (index < 0 || index >= count) {
                 throw RecordRules.unknownPartition(topic, index);
             }
-            return topic.partitions().get(index);
+            return topic.partitions().get(empty == null ? index : librdkafkaPartition);
         }
 
         private void ask(TopicView topic, PartitionView partition) {
@@ -111,7 +121,9 @@ record KeyCalls(Gateway gateway, NodeMetadata metadata) implements CallAcceptor<
                     .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
                     .setPartition(partition.partition())
                     .setLeaderEpoch(partition.leaderEpoch())
-                    .setQuery(query.toBuilder().setTimeoutMs(Math.max(1, timeoutMs * 9 / 10)))
+                    .setQuery(query.toBuilder()
+                            .setLatestOnly(query.getLatestOnly() || empty != null)
+                            .setTimeoutMs(Math.max(1, timeoutMs * 9 / 10)))
                     .build();
             attemptMs = Math.min(2 * attemptMs, GatewayLimits.TIMEOUT_DEFAULT_MS);
             here.net().call(leader, Rpc.READ_PARTITION_KEY, request, timeoutMs, here.loop(), this);
@@ -120,9 +132,30 @@ record KeyCalls(Gateway gateway, NodeMetadata metadata) implements CallAcceptor<
         @Override
         public void onReply(ReadPartitionKeyResponse reply) {
             if (reply.hasResult()) {
-                result.complete(reply.getResult());
+                onResult(reply.getResult());
             } else {
                 onFailed(Failures.of(reply.getError()));
+            }
+        }
+
+        private void onResult(ReadKeyResponse found) {
+            if (empty != null && found.getRecordsCount() > 0) {
+                result.completeExceptionally(
+                        new LograftException(
+                                ErrorCode.INVALID_REQUEST,
+                                "the key has no record in its partition " + empty.getPartition()
+                                        + ", but has some in partition " + librdkafkaPartition
+                                        + ", where librdkafka puts it by default; name the partition in the request, and set partitioner=murmur2_random in the producers of new topics"));
+            } else if (empty != null) {
+                result.complete(empty);
+            } else if (found.getRecordsCount() > 0
+                    || query.hasPartition()
+                    || query.getFromOffset() > 0
+                    || found.getPartition() == librdkafkaPartition) {
+                result.complete(found);
+            } else {
+                empty = found;
+                attempt();
             }
         }
 

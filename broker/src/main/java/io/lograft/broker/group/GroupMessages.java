@@ -132,7 +132,8 @@ public final class GroupMessages {
     private static TopicIdPartition requireValid(TopicIdPartition id) {
         if (id == null) {
             throw new LograftException(
-                    ErrorCode.INVALID_REQUEST, "topic_id is not 16 bytes, or partition too large; correct the request");
+                    ErrorCode.INVALID_REQUEST,
+                    "topic_id is not 16 bytes, or partition too large; take the topic's ID from DescribeTopics");
         }
         return id;
     }

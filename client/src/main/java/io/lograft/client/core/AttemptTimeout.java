@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  * over, it doubles, so that a slow node can respond. Not thread-safe.
  */
 @NullMarked
-final class AttemptTimeout {
+public final class AttemptTimeout {
     private static final long MAX_MS = 16_000;
 
     private final long firstMs;
@@ -16,7 +16,7 @@ final class AttemptTimeout {
     private boolean expired;
     private int expiries;
 
-    AttemptTimeout(long firstMs) {
+    public AttemptTimeout(long firstMs) {
         this.firstMs = firstMs;
         this.ms = firstMs;
     }
@@ -33,11 +33,11 @@ final class AttemptTimeout {
     }
 
     /** As {@link #nextMs()}, but it grows no further than the time that the caller has left. */
-    long nextMs(long leftMs) {
+    public long nextMs(long leftMs) {
         return Math.min(nextMs(), Math.max(firstMs, leftMs));
     }
 
-    void onFailure(ErrorCode code) {
+    public void onFailure(ErrorCode code) {
         expired |= code == ErrorCode.TIMED_OUT;
     }
 

@@ -159,6 +159,9 @@ class StubKeysTest extends TransactionFixture {
                 again);
         assertFalse(messaging(keyless("new")).get(0).getDuplicate());
         assertEquals(21, read(topic, readCommitted()).size());
+        String refusal = assertThrows(CompletionException.class, () -> configure("key.index.enable", "true"))
+                .getMessage();
+        assertTrue(refusal.contains("has got more partitions"), refusal);
     }
 
     @Test
@@ -248,7 +251,9 @@ class StubKeysTest extends TransactionFixture {
                             .get(0)
                             .getError()
                             .getCode());
-            assertEquals(List.of(0L), offsets(readKey(query())));
+            String refusal = assertThrows(StatusRuntimeException.class, () -> readKey(query().setTimeoutMs(1_000)))
+                    .getMessage();
+            assertTrue(refusal.contains("belongs to a transaction"), refusal);
             producer.abortTransaction();
         }
         awaitMarkers();
@@ -258,7 +263,7 @@ class StubKeysTest extends TransactionFixture {
     }
 
     @Test
-    void aRecordThatAnotherKeysTransactionHidesIsNoConflict() {
+    void anotherKeysOpenTransactionHidesNoRecord() {
         configure("key.index.enable", "true");
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)))) {
             producer.initTransactions();
@@ -268,9 +273,9 @@ class StubKeysTest extends TransactionFixture {
             assertEquals(
                     1, messaging(event("a").setExpectedKeyOffset(-1)).get(0).getOffset());
 
-            assertEquals(List.of(), offsets(readKey(query())));
+            assertEquals(List.of(1L), offsets(readKey(query())));
             assertEquals(
-                    ERROR_CODE_TRANSACTION_PENDING,
+                    ERROR_CODE_CONFLICT,
                     publish(0, event("b").setExpectedKeyOffset(-1))
                             .get(0)
                             .getError()
@@ -278,6 +283,50 @@ class StubKeysTest extends TransactionFixture {
             assertEquals(2, messaging(event("c").setExpectedKeyOffset(1)).get(0).getOffset());
             producer.abortTransaction();
         }
+    }
+
+    @Test
+    void aReadFindsTheTransactionThatHasJustCommitted() {
+        configure("key.index.enable", "true");
+        try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)))) {
+            producer.initTransactions();
+            for (byte value = 0; value < 10; value++) {
+                producer.beginTransaction();
+                var unused = producer.send(
+                        new ProducerRecord(topic, "key".getBytes(UTF_8), new byte[] {value}).withPartition(0));
+                producer.commitTransaction();
+                assertEquals(
+                        value,
+                        readKey(query().setLatestOnly(true))
+                                .getRecords(0)
+                                .getValue()
+                                .byteAt(0));
+            }
+        }
+    }
+
+    @Test
+    void aKeyThatLibrdkafkaHasPlacedElsewhereIsNotReportedAsAbsent() {
+        configure("key.index.enable", "true");
+        // For two partitions, murmur2 and CRC-32 disagree about this key.
+        ByteString key = ByteString.copyFromUtf8("carol");
+        ReadKeyRequest.Builder query = query().setKey(key).clearPartition();
+        assertEquals(List.of(), offsets(readKey(query)));
+        publish(0, event("a").setKey(key).setPartition(1));
+
+        String refusal =
+                assertThrows(StatusRuntimeException.class, () -> readKey(query)).getMessage();
+        assertTrue(refusal.contains("partitioner=murmur2_random"), refusal);
+        assertEquals(List.of(0L), offsets(readKey(query.setPartition(1))));
+    }
+
+    @Test
+    void aRepeatsConditionRefusesTheNewRecordWithTheActualOffset() {
+        publish(0, event("a").setExpectedEndOffset(0));
+        List<PublishStatus> statuses = publish(0, event("a").setExpectedEndOffset(0), event("b"));
+        assertTrue(statuses.get(0).getDuplicate());
+        assertEquals(ERROR_CODE_CONFLICT, statuses.get(1).getError().getCode());
+        assertEquals(1, statuses.get(1).getActualOffset());
     }
 
     @Test

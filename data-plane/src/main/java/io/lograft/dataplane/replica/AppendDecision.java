@@ -4,7 +4,6 @@ import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.dataplane.index.IdWindow;
 import io.lograft.dataplane.index.MessageId;
-import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.v1.AppendChecks;
@@ -44,9 +43,6 @@ final class AppendDecision {
     private final Map<ByteBuffer, Long> newKeys = new HashMap<>();
     private long endOffset;
 
-    /** The first offset of the oldest open transaction, from which readers see nothing yet. */
-    private long hiddenFrom;
-
     AppendDecision(RecordBatch batch, AppendChecks checks, MessageId.Reader reader) {
         int count = batch.recordCount();
         this.checks = checks;
@@ -78,10 +74,11 @@ final class AppendDecision {
     }
 
     AppendVerdict decide(
-            ReplicaLog log, IdWindow window, Function<ByteBuffer, LastOffsets.Last> lastOffsets, int partitionCount) {
-        endOffset = log.endOffset();
-        long stableOffset = log.lastStableOffset(endOffset);
-        hiddenFrom = stableOffset < endOffset ? stableOffset : Long.MAX_VALUE;
+            long logEndOffset,
+            IdWindow window,
+            Function<ByteBuffer, LastOffsets.Last> lastOffsets,
+            int partitionCount) {
+        endOffset = logEndOffset;
         int first = 0;
         for (int count : checks.getUnitRecordsList()) {
             new Unit(first, first + count).decide(window, lastOffsets, partitionCount);
@@ -203,13 +200,6 @@ final class AppendDecision {
                         "the record was not written: " + last.problem().getMessage());
             }
             long actual = newKeys.getOrDefault(key, last.offset());
-            if (actual != condition.getExpectedKeyOffset() && actual >= hiddenFrom) {
-                return refusal(
-                        i,
-                        ErrorCode.TRANSACTION_PENDING,
-                        "the record was not written: the key's last record, at offset " + actual
-                                + ", cannot be read while the transaction at offset " + hiddenFrom + " is open; retry");
-            }
             return actual == condition.getExpectedKeyOffset()
                     ? null
                     : conflict(

@@ -109,7 +109,7 @@ final class CheckedAppend extends IndexTasks.Task {
     private void decide(AppendDecision decided, Function<ByteBuffer, LastOffsets.Last> lastOfKey) {
         IdWindow ids = tasks.indexes.ids();
         long endOffset = log.endOffset();
-        AppendVerdict verdict = decided.decide(log, ids, lastOfKey, checked.partitionCount());
+        AppendVerdict verdict = decided.decide(endOffset, ids, lastOfKey, checked.partitionCount());
         BitSet kept = decided.kept();
         if (!kept.isEmpty() && !ids.reserve(kept.cardinality())) {
             retryLater(ids.full());

@@ -14,7 +14,7 @@ import io.lograft.proto.v1.ReadKeyResponse;
 import io.lograft.proto.v1.ReceivedRecord;
 import org.jspecify.annotations.NullMarked;
 
-/** Collects one response of {@code ReadKey}, from below the last stable offset. Owned by the partition's loop. */
+/** Collects one response of {@code ReadKey}, from below the high watermark. Another key's open transaction hides nothing from it. Owned by the partition's loop. */
 @NullMarked
 final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
     private static final int RESPONSE_BYTES = 1 << 20;
@@ -36,12 +36,8 @@ final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
         this.query = query;
         this.reply = reply;
         this.from = query.getFromOffset();
-        this.to = stableOffset();
+        this.to = tasks.log.highWatermark();
         result.setPartition(tasks.log.id().partition());
-    }
-
-    private long stableOffset() {
-        return tasks.log.lastStableOffset(tasks.log.highWatermark());
     }
 
     @Override
@@ -110,9 +106,9 @@ final class KeyRead extends IndexTasks.Task implements KeySearch.Visitor {
     /** A record that was compacted during the search has a successor, which the response must not lack. */
     @Override
     public void onEnd(boolean missed) {
-        if (missed && !result.hasNextOffset() && stableOffset() > to) {
+        if (missed && !result.hasNextOffset() && tasks.log.highWatermark() > to) {
             from = Math.max(from, to);
-            to = stableOffset();
+            to = tasks.log.highWatermark();
             step();
             return;
         }

@@ -241,7 +241,7 @@ class LeaderAppendsTest {
         return batch;
     }
 
-    private record Verdict(AppendResult result, boolean evicted) implements ProducerStates {
+    record Verdict(AppendResult result, boolean evicted) implements ProducerStates {
         Verdict(AppendResult result) {
             this(result, false);
         }

@@ -49,6 +49,7 @@ class PartitionTest {
                 new Counters(),
                 new LargePushes(),
                 new IdPages(1 << 20));
+        logs.remember(new LeaderAppendsTest.Verdict(null));
         PartitionState state = ledBy(1, 0);
         partition = new Partition(
                 context,

@@ -63,6 +63,9 @@ public final class AlterConfig {
             outcome = HeapLimits.checkPools(
                     after, request.getResource(), request.getSetMap().keySet());
             outcome = outcome.done() ? TierConfigs.checkChange(image, after) : outcome;
+            if (outcome.done() && resource.topic() != null) {
+                outcome = IndexConfigs.checkChange(resource.topic(), after, nowMs);
+            }
         }
         if (!outcome.done()) {
             return Decision.noChange(AlterConfigResponse.newBuilder()

@@ -1,10 +1,13 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.batch.MessageIds;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** The settings of a topic's message IDs and key index. Pure. */
@@ -40,6 +43,27 @@ public final class IndexConfigs {
         return name.equals(KEY_INDEX) || name.equals(WINDOW_MS);
     }
 
+    /** Refuses an index for a topic that may still have records from before its last growth. A mirror follows its source. */
+    static Outcome checkChange(TopicImage before, ClusterImage after, long nowMs) {
+        Map<String, String> configs =
+                Objects.requireNonNull(after.topic(before.id())).configs();
+        if (!hasKeyIndex(configs)
+                || hasKeyIndex(before.configs())
+                || before.growths().isEmpty()
+                || !after.links().ownerOf(before.id()).isEmpty()) {
+            return Outcome.DONE;
+        }
+        TopicSettings settings = TopicSettings.of(configs);
+        long grownAtMs = before.growths().get(before.growths().size() - 1).getAtMs();
+        return settings.delete() && settings.retentionMs() >= 0 && nowMs - grownAtMs > settings.retentionMs()
+                ? Outcome.DONE
+                : Outcome.of(
+                        ErrorCode.INVALID_CONFIG,
+                        "topic '" + before.name() + "' has got more partitions at " + Instant.ofEpochMilli(grownAtMs)
+                                + ", so " + KEY_INDEX
+                                + "=true would miss the earlier records of most keys; copy it to a new topic, or wait until retention has deleted them");
+    }
+
     /** A key that moved to another partition would seem to have no records. */
     static Outcome checkGrowth(TopicImage topic) {
         return !hasKeyIndex(topic.configs())
@@ -47,7 +71,6 @@ public final class IndexConfigs {
                 : Outcome.of(
                         ErrorCode.INVALID_PARTITIONS,
                         "topic '" + topic.name() + "' has " + KEY_INDEX + "=true, and with more partitions ReadKey and"
-                                + " expected_key_offset would no longer find the records of most keys; copy it to a larger topic, or"
-                                + " turn that setting off first");
+                                + " expected_key_offset would no longer find the records of most keys; copy it to a larger topic");
     }
 }

@@ -51,10 +51,6 @@ final class KeyHistory {
         return partitions.get(partition).ledger.end();
     }
 
-    long stableEnd(int partition) {
-        return partitions.get(partition).ledger.stableEnd();
-    }
-
     Message onSent(PublishRequest request) {
         Message message = byValue.computeIfAbsent(request.getRecords(0).getValue(), absent -> new Message(request));
         request.getRecordsList().forEach(record -> byValue.put(record.getValue(), message));
@@ -83,8 +79,8 @@ final class KeyHistory {
         }
     }
 
-    /** The response must be a scan of the log up to some offset from {@code stableEnd} on, which is where it stood at the request. */
-    void onRead(ReadKeyRequest query, long stableEnd, ReadKeyResponse response) {
+    /** The response must be a scan of the log up to some offset from {@code committedEnd} on, which is where it stood at the request. */
+    void onRead(ReadKeyRequest query, long committedEnd, ReadKeyResponse response) {
         Partition partition = partitions.get(query.getPartition());
         List<Long> returned = response.getRecordsList().stream()
                 .map(ReceivedRecord::getOffset)
@@ -108,7 +104,7 @@ final class KeyHistory {
             previous = record.getOffset();
         }
         long from = query.getLatestOnly() ? Math.max(previous, query.getFromOffset()) : query.getFromOffset();
-        long to = response.hasNextOffset() ? response.getNextOffset() : Math.max(stableEnd, previous);
+        long to = response.hasNextOffset() ? response.getNextOffset() : Math.max(committedEnd, previous);
         for (LogLedger.Entry entry : partition.committed(query.getKey())) {
             boolean compacted = TransactionWorkload.isCompacted(region.cluster().profile())
                     && (response.hasNextOffset() || entry.offset() < previous)

@@ -72,9 +72,9 @@ final class KeyStub {
                 .setLimit(rng.chance(300) ? 3 : 0)
                 .setTimeoutMs(TIMEOUT_MS)
                 .build();
-        long stableEnd = history.stableEnd(query.getPartition());
+        long committedEnd = history.end(query.getPartition());
         call(Rpc.READ_KEY, query, this::next, response -> {
-            history.onRead(query, stableEnd, response);
+            history.onRead(query, committedEnd, response);
             long last = response.getRecordsCount() == 0
                     ? -1
                     : response.getRecords(response.getRecordsCount() - 1).getOffset();

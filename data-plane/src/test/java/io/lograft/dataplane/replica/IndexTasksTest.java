@@ -95,19 +95,41 @@ class IndexTasksTest {
         enableIndex();
         heldOffset = 0;
 
-        Appending appending = new Appending(AppendChecks.newBuilder()
+        AppendChecks checks = AppendChecks.newBuilder()
                 .setPartitionCount(1)
                 .addAllUnitRecords(List.of(1, 1, 1))
                 .addConditions(AppendCondition.newBuilder().setRecord(0).setExpectedKeyOffset(0))
                 .addConditions(AppendCondition.newBuilder().setRecord(1).setExpectedKeyOffset(1))
-                .build());
-        PendingProduce produce = new PendingProduce(
-                Acks.ALL, Long.MAX_VALUE, batch(Compression.NONE, List.of("cold", "warm", "plain")), null);
-        stored.run(() -> new CheckedAppend(tasks, appending, produce, appending).start(), 4_100);
+                .build();
+        AppendVerdict verdict = append(checks, List.of("cold", "warm", "plain"));
 
-        assertEquals(List.of(-1L, 2L, 3L), appending.verdict.getOffsetsList());
-        assertTrue(appending.verdict.getRefusals(0).getError().getRetriable());
+        assertEquals(List.of(-1L, 2L, 3L), verdict.getOffsetsList());
+        assertTrue(verdict.getRefusals(0).getError().getRetriable());
         assertEquals(4, log.endOffset());
+    }
+
+    @Test
+    void aTruncationForgetsIdsAndKeys() {
+        stored.commit(batch(Compression.NONE, List.of("kept")));
+        enableIndex();
+        AppendChecks unconditional =
+                AppendChecks.newBuilder().setPartitionCount(1).addUnitRecords(1).build();
+        assertEquals(List.of(1L), append(unconditional, List.of("lost")).getOffsetsList());
+        stored.run(indexes::catchUp, 100);
+
+        stored.truncate(1);
+        stored.run(indexes::onCut, 100);
+        stored.commit(batch(Compression.NONE, List.of("other")));
+
+        assertEquals(List.of(1L), read("other", 100).offsets());
+        assertEquals(List.of(2L), append(unconditional, List.of("lost")).getOffsetsList());
+    }
+
+    private AppendVerdict append(AppendChecks checks, List<String> keys) {
+        Appending appending = new Appending(checks);
+        PendingProduce produce = new PendingProduce(Acks.ALL, Long.MAX_VALUE, batch(Compression.NONE, keys), null);
+        stored.run(() -> new CheckedAppend(tasks, appending, produce, appending).start(), 4_100);
+        return appending.verdict;
     }
 
     private void enableIndex() {

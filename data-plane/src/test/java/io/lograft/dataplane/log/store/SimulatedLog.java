@@ -27,4 +27,9 @@ public final class SimulatedLog {
         open.appended(0, batch);
         open.synced().on(() -> open.log.noteHighWatermark(open.log.endOffset()));
     }
+
+    public void truncate(long endOffset) {
+        open.truncated(endOffset);
+        open.writable();
+    }
 }

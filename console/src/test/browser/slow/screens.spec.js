@@ -113,7 +113,7 @@ test('a record is produced once and under a condition, and is then found by its 
   await expect(page.getByText('Already produced to partition 0 at offset 0')).toBeVisible();
   await produce('opened again', 'second');
   await expect(dialog.getByText("the key's last record is at offset 0")).toBeVisible();
-  await page.keyboard.press('Escape');
+  await click(dialog, 'Cancel');
 
   await page.getByRole('link', { name: 'Lookup' }).click();
   await fill(page, 'Key', 'alice');
